@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
+import javax.sql.DataSource;
 
 /**
  * Configures and starts an instance. {@link #set} accepts every configuration setting. Not thread-safe.
@@ -23,6 +25,7 @@ public final class AwaBuilder {
     private final Map<String, String> settings = new TreeMap<>();
     private final Map<String, String> origins = new TreeMap<>();
     private final Map<Class<?>, Object> resources = new HashMap<>();
+    private final Map<String, DataSource> dataSources = new HashMap<>();
     private boolean standalone;
     private boolean failFast;
 
@@ -43,7 +46,10 @@ public final class AwaBuilder {
         return set("awa.node.host", host);
     }
 
-    /** Sets the port at which other nodes reach this node. Default: the first free port from 7800 to 7809. */
+    /**
+     * Sets the port at which other nodes reach this node. 0 selects any free port. Default: a free port that {@link #bootstrap} lists
+     * for this machine, or else the first free one from 7800 to 7809.
+     */
     public AwaBuilder port(int port) {
         return set("awa.node.port", Integer.toString(port));
     }
@@ -53,7 +59,68 @@ public final class AwaBuilder {
         return set("awa.first", "true");
     }
 
-    /** Sets the nodes to join through, each as {@code host:port}; one that responds is enough. */
+    /**
+     * Lets the instances find each other through a database that all of them use. They register in the table {@code awa_discovery}, which
+     * is created if it is missing, and form one cluster. The table is also the tie-breaker of two instances.
+     *
+     * <p>A running cluster continues while the database is down. Instances on several hosts also need {@link #keys} or
+     * {@link #keysInDatabase}. AWA never closes the data source, and returns each connection after a few statements.
+     */
+    public AwaBuilder database(DataSource database) {
+        return use(database, "awa.discovery", "database");
+    }
+
+    /**
+     * Stores the keys of the cluster in the {@link #database}; the first instance creates them. Anyone who can read that table and reach an
+     * instance can then join the cluster. {@link #start} fails while the database is down.
+     */
+    public AwaBuilder keysInDatabase() {
+        return set("awa.discovery.keys", "database");
+    }
+
+    /**
+     * Lets the remaining instances of a cluster with a {@link #database} continue when its quorum is permanently lost. Acknowledged writes
+     * that only the lost instances had are lost with them. Must be the same on all instances.
+     */
+    public AwaBuilder recoverAutomatically() {
+        return set("awa.discovery.recover", "true");
+    }
+
+    /**
+     * Lets the instances that {@link #join} finds form a new cluster once this many of them are up, unless one exists.
+     *
+     * @param count at least 2, and more than half of the instances that ever start at the same time
+     */
+    public AwaBuilder expectedInstances(int count) {
+        return set("awa.expected-instances", Integer.toString(count));
+    }
+
+    /** Sets the database that decides which of two nodes continues when the other one is lost. It uses the table {@code awa_witness}. */
+    public AwaBuilder tieBreaker(DataSource database) {
+        return use(database, "awa.witness", "datasource");
+    }
+
+    /** As {@link #tieBreaker(DataSource)}, with an existing directory that both nodes mount. */
+    public AwaBuilder tieBreaker(Path directory) {
+        return set("awa.witness", "file:" + directory);
+    }
+
+    /** Makes this node a witness, which votes and runs nothing. */
+    public AwaBuilder witness() {
+        return set("awa.node.witness", "true");
+    }
+
+    /** Sets the database to which this node copies the node table and the events, in tables of its own. Requires EclipseLink. */
+    public AwaBuilder store(DataSource database) {
+        return use(database, "awa.store", "datasource");
+    }
+
+    private AwaBuilder use(DataSource database, String key, String value) {
+        dataSources.put(key, Objects.requireNonNull(database, "database"));
+        return set(key, value);
+    }
+
+    /** Sets the nodes to join through, each as {@code host:port}; one that responds is enough. All addresses of a host name are used. */
     public AwaBuilder join(String... addresses) {
         return set("awa.join", String.join(",", addresses));
     }
@@ -71,6 +138,11 @@ public final class AwaBuilder {
     /** Sets the data directory of this node. Default {@code ./awa-data/<cluster>/<name>}. */
     public AwaBuilder data(Path directory) {
         return set("awa.data", directory.toString());
+    }
+
+    /** Keeps the data of this node in memory instead of a directory. It is then a new node at each start. */
+    public AwaBuilder inMemory() {
+        return set("awa.data", "memory");
     }
 
     /**
@@ -118,7 +190,7 @@ public final class AwaBuilder {
     }
 
     /**
-     * Provides an object of the host application: its {@code MBeanServer}, {@code DataSource}, {@code JChannel}, {@code Executor} or
+     * Provides an object of the host application: its {@code MBeanServer}, {@code DataSource}, {@code JChannel} or
      * {@code InstantSource}. AWA never closes it.
      */
     public <T> AwaBuilder resource(Class<T> type, T instance) {
@@ -155,13 +227,14 @@ public final class AwaBuilder {
                 .findFirst()
                 .orElseThrow(() -> new StartException(
                         Reason.INCOMPLETE, "awa-core is not on the class path; add io.arewealive:awa-core"))
-                .start(new BuiltPlan(settings, origins, resources, standalone, failFast));
+                .start(new BuiltPlan(settings, origins, resources, dataSources, standalone, failFast));
     }
 
     private record BuiltPlan(
             Map<String, String> settings,
             Map<String, String> origins,
             Map<Class<?>, Object> resources,
+            Map<String, DataSource> dataSources,
             boolean standalone,
             boolean failFast)
             implements AwaProvider.Plan {
@@ -170,6 +243,7 @@ public final class AwaBuilder {
             settings = Map.copyOf(settings);
             origins = Map.copyOf(origins);
             resources = Map.copyOf(resources);
+            dataSources = Map.copyOf(dataSources);
         }
 
         /** Only the keys, because values may be secrets. */
@@ -181,6 +255,11 @@ public final class AwaBuilder {
         @Override
         public <T> Optional<T> resource(Class<T> type) {
             return Optional.ofNullable(type.cast(resources.get(type)));
+        }
+
+        @Override
+        public Optional<DataSource> dataSource(String setting) {
+            return Optional.ofNullable(dataSources.get(setting)).or(() -> resource(DataSource.class));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.arewealive;
 
 import java.util.Map;
 import java.util.Optional;
+import javax.sql.DataSource;
 
 /** The implementation of AWA, found by {@link java.util.ServiceLoader}. {@code awa-core} contains the only one. */
 public interface AwaProvider {
@@ -22,6 +23,11 @@ public interface AwaProvider {
 
         /** Returns the object that the host application provided for this type. */
         <T> Optional<T> resource(Class<T> type);
+
+        /** Returns the database for {@code awa.discovery}, {@code awa.store} or {@code awa.witness}. */
+        default Optional<DataSource> dataSource(String setting) {
+            return resource(DataSource.class);
+        }
 
         /**
          * Whether the instance is started by the launcher and not embedded in an application. Determines defaults, such as the lifetime in
