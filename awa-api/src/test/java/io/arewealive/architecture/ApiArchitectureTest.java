@@ -14,7 +14,7 @@ class ApiArchitectureTest {
     private static final ArchRule DEPENDS_ONLY_ON_JAVA = classes()
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "org.jspecify.annotations", "io.arewealive..");
+            .resideInAnyPackage("java..", "javax.sql", "org.jspecify.annotations", "io.arewealive..");
 
     @Test
     void apiDependsOnlyOnJava() {

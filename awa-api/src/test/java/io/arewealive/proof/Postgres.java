@@ -3,9 +3,11 @@ package io.arewealive.proof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,31 +16,43 @@ public final class Postgres extends DatabaseServer {
 
     private static final Path PROGRAMS = Path.of("/usr/lib/postgresql");
 
-    private Postgres(Path programs) throws IOException {
+    private final String host;
+    private final UnaryOperator<List<String>> onHost;
+
+    private Postgres(Path programs, String host, UnaryOperator<List<String>> onHost) throws IOException {
         super(programs);
+        this.host = host;
+        this.onHost = onHost;
     }
 
     /** Starts a server and waits until it responds; empty if PostgreSQL is not installed. */
     public static Optional<Postgres> start() throws IOException {
+        return start("127.0.0.1", UnaryOperator.identity());
+    }
+
+    /** Starts a server in a network namespace. The function turns a command into one that runs there. */
+    public static Optional<Postgres> start(String host, UnaryOperator<List<String>> onHost) throws IOException {
         Optional<Path> programs = findPrograms();
         if (programs.isEmpty()) {
             return Optional.empty();
         }
-        var server = new Postgres(programs.get());
+        var server = new Postgres(programs.get(), host, onHost);
         server.run("initdb", "--no-sync", "--auth=trust", "--username=awa", "--pgdata=" + server.data());
+        Files.writeString(
+                server.data().resolve("pg_hba.conf"), "host all all samenet trust\n", StandardOpenOption.APPEND);
         server.startServer();
         return Optional.of(server);
     }
 
     @Override
     public void startServer() throws IOException {
-        run(
+        run(onHost.apply(command(
                 "pg_ctl",
                 "start",
                 "--wait",
                 "--pgdata=" + data(),
                 "--log=" + home.resolve("log"),
-                "--options=-p " + port + " -c listen_addresses=127.0.0.1 -c unix_socket_directories=");
+                "--options=-p " + port + " -c listen_addresses=" + host + " -c unix_socket_directories=")));
     }
 
     @Override
@@ -72,7 +86,7 @@ public final class Postgres extends DatabaseServer {
 
     @Override
     public String url() {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
+        return "jdbc:postgresql://" + host + ":" + port + "/postgres";
     }
 
     @Override

@@ -26,6 +26,9 @@ public interface ChannelListener {
     /** Called with the configured peer addresses whose host names currently cannot be resolved. */
     default void unresolvedNamesChanged(Set<String> addresses) {}
 
+    /** Called with the number of hosts to which a configured peer address resolves, when it has changed. */
+    default void nameResolved(String address, int hosts) {}
+
     /** Called when a node that belongs to a cluster has contacted this node from {@code host:port}, and this node belongs to none. */
     default void clusterFound(String place) {}
 

@@ -312,6 +312,11 @@ public final class JGroupsChannel implements Channel {
         }
 
         @Override
+        public void nameResolved(String address, int hosts) {
+            listener.nameResolved(address, hosts);
+        }
+
+        @Override
         public void duplicateNodeFound(String message) {
             listener.duplicateNodeFound(message);
             threads.newThread(JGroupsChannel.this::close, "copy").start();

@@ -66,9 +66,11 @@ final class ManagedChannel implements FrameLink {
             OwnAddresses own =
                     new OwnAddresses(tcp::isSelf, peer -> isAdvertisedAddress(peer, tcp), listener::ownAddressesFound);
             UnknownNames unknown = new UnknownNames(listener::unresolvedNamesChanged);
+            HostCounts hostCounts = new HostCounts(listener::nameResolved);
             peers.onResolution((peer, addresses) -> {
                 own.resolved(peer, addresses);
                 unknown.resolved(peer, addresses);
+                hostCounts.resolved(peer, addresses);
             });
             membership.rejectDuplicates(
                     new DuplicateNodes(tcp::isConnected, tcp::describeAddress), why -> keptOut(why, listener));

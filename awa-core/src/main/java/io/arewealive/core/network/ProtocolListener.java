@@ -27,6 +27,9 @@ interface ProtocolListener {
     /** Called with the configured peer addresses whose host names currently cannot be resolved. */
     void unresolvedNamesChanged(Set<String> addresses);
 
+    /** Called with the number of hosts to which a configured peer address resolves, when it has changed. */
+    default void nameResolved(String address, int hosts) {}
+
     /** Called when the membership rejects this node, because another process with its id is a member. */
     void duplicateNodeFound(String message);
 

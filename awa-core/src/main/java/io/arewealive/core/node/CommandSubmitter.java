@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  *
  * @param author the author that is recorded with the commands
  */
-record CommandSubmitter(PendingCalls calls, String author) {
+record CommandSubmitter(PendingCalls calls, Messages messages, String author) {
 
     /** The author if the caller does not name one. */
     private static final String DEFAULT_AUTHOR = "operator";
@@ -22,13 +22,13 @@ record CommandSubmitter(PendingCalls calls, String author) {
     static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
-    CommandSubmitter(PendingCalls calls) {
-        this(calls, DEFAULT_AUTHOR);
+    CommandSubmitter(PendingCalls calls, Messages messages) {
+        this(calls, messages, DEFAULT_AUTHOR);
     }
 
     /** Returns a submitter for another author. */
     CommandSubmitter by(String whom) {
-        return new CommandSubmitter(calls, Cluster.requireAuthor(whom));
+        return new CommandSubmitter(calls, messages, Cluster.requireAuthor(whom));
     }
 
     CommandId newCommandId() {
@@ -44,6 +44,7 @@ record CommandSubmitter(PendingCalls calls, String author) {
         PendingCalls.Reply<Outcome> reply = calls.ask(
                 Outcome.class, timeout, token -> new Input.Submit(token, id, author, command, timeout.toNanos()));
         return reply.answer()
+                .map(messages::in)
                 .orElseGet(
                         () -> reply.accepted()
                                 ? new Outcome.Unknown(

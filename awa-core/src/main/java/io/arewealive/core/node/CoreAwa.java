@@ -23,6 +23,7 @@ final class CoreAwa extends CoreCluster implements Awa {
     private final Heartbeat heartbeat;
     private final Questions questions;
     private final EventBus bus;
+    private final Messages messages;
     private final boolean failFast;
     private final Runnable closing;
 
@@ -41,6 +42,7 @@ final class CoreAwa extends CoreCluster implements Awa {
         this.heartbeat = heartbeat;
         this.questions = questions;
         this.bus = bus;
+        this.messages = commands.messages();
         this.failFast = failFast;
         this.closing = closing;
     }
@@ -88,7 +90,7 @@ final class CoreAwa extends CoreCluster implements Awa {
 
     @Override
     public Optional<String> refusal() {
-        return snapshots.latest().refusal();
+        return snapshots.latest().refusal().map(messages.wording());
     }
 
     private static boolean isRefused(NodeSnapshot snapshot) {

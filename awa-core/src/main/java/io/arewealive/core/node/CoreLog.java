@@ -63,7 +63,10 @@ final class CoreLog implements Log {
                     ? outcome
                     : new Outcome.Pending(
                             commandId,
-                            preference.pendingReason(sources.snapshots().latest()));
+                            commands.messages()
+                                    .wording()
+                                    .apply(preference.pendingReason(
+                                            sources.snapshots().latest())));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Outcome.Pending(commandId, "the caller was interrupted before the leader changed the voters");

@@ -1,12 +1,13 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
+import io.arewealive.core.consensus.machine.DiscoverySetup;
 import io.arewealive.core.consensus.machine.NodeSetup;
 import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.core.network.ChannelTiming;
 import io.arewealive.core.settings.AwaConfig;
-import io.arewealive.core.settings.Bootstrap;
 import io.arewealive.core.settings.ClusterSettings;
+import io.arewealive.core.settings.DiscoverySettings;
 import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.core.settings.HostPort;
 import io.arewealive.core.storage.log.DataDirectory;
@@ -50,7 +51,7 @@ record MachineSetup(AwaConfig config, boolean isKeyed) {
                 security(),
                 data.identity().starts(),
                 config.start().join().stream().map(HostPort::toString).toList(),
-                new NodeSetup.Arrival(config.start().replace(), bootstrapMembers(data), bootstrapDelay()),
+                new NodeSetup.Arrival(config.start().replace(), bootstrapMembers(data), bootstrapDelay(), discovery()),
                 config.clusterSeed(),
                 new NodeSetup.Snapshots(
                         config.place().snapshots().entries(),
@@ -63,18 +64,30 @@ record MachineSetup(AwaConfig config, boolean isKeyed) {
                         ClusterSettings.apply(config, settings), ClusterSettings.overridden(config, settings)));
     }
 
+    private Optional<DiscoverySetup> discovery() {
+        return Optional.of(config.start().discovery())
+                .filter(DiscoverySettings::database)
+                .map(own -> new DiscoverySetup(
+                        own.recover(),
+                        settings -> ClusterSettings.apply(config, settings)
+                                .start()
+                                .discovery()
+                                .timeout()));
+    }
+
     private Optional<Duration> bootstrapDelay() {
         return config.start().first() ? Optional.of(timing().calls()) : Optional.empty();
     }
 
     private Optional<BootstrapMembers> bootstrapMembers(DataDirectory data) {
-        if (config.start().bootstrap() != Bootstrap.SEEDS
-                || data.identity().clusterId().isPresent()) {
+        if (!config.start().bootstrapsTogether() || data.identity().clusterId().isPresent()) {
             return Optional.empty();
         }
         BootstrapPromise promise = data.promise().map(BootstrapPromise::decode).orElse(BootstrapPromise.NONE);
         return Optional.of(new BootstrapMembers(
-                config.start().join().stream().map(HostPort::toString).toList(), promise));
+                config.start().join().stream().map(HostPort::toString).toList(),
+                config.start().discovery().expectedInstances(),
+                promise));
     }
 
     /** Returns the time limits of the transport. */

@@ -3,7 +3,6 @@ package io.arewealive.core.node;
 import io.arewealive.Awa;
 import io.arewealive.AwaProvider;
 import io.arewealive.StartException;
-import io.arewealive.StartException.Reason;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
@@ -33,6 +32,7 @@ import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramRunner;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.records.ReplicatedRecords;
+import io.arewealive.core.runtime.DiscoveryCaller;
 import io.arewealive.core.runtime.EffectDispatcher;
 import io.arewealive.core.runtime.KnownNodesWriter;
 import io.arewealive.core.runtime.LogWriter;
@@ -48,18 +48,18 @@ import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.core.runtime.publish.KeyWatches;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.core.security.ClusterKeys;
-import io.arewealive.core.security.InitException;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.core.settings.HostPort;
-import io.arewealive.core.settings.KeystoreSettings;
+import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.log.Disk;
 import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.core.storage.log.LogStats;
 import io.arewealive.log.LogDisk;
+import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
@@ -92,6 +92,7 @@ final class NodeAssembly {
 
     private final AwaProvider.Plan plan;
     private final AwaConfig config;
+    private final Messages messages;
     private final CloseSequence closeSequence = new CloseSequence();
     private final Mailbox mailbox = new Mailbox();
     private final PendingCalls calls = new PendingCalls(mailbox);
@@ -127,6 +128,7 @@ final class NodeAssembly {
         this.channelOptions = channelOptions;
         this.onChannel = onChannel;
         this.plan = plan;
+        this.messages = Messages.of(plan);
         this.config = config;
         this.wallClock = plan.resource(InstantSource.class).orElse(InstantSource.system());
         this.clock = () -> new Now(System.nanoTime(), wallClock.millis());
@@ -144,6 +146,9 @@ final class NodeAssembly {
             return assemble();
         } catch (RuntimeException | Error e) {
             closeSequence.run();
+            if (e instanceof StartException failure) {
+                throw messages.in(failure);
+            }
             throw e;
         } finally {
             if (interrupted) {
@@ -152,25 +157,9 @@ final class NodeAssembly {
         }
     }
 
-    private Optional<ClusterKeys> openKeys() {
-        var security = config.security();
-        if (security.keystore().isPresent()) {
-            try {
-                Path file = security.keystore().get();
-                return Optional.of(ClusterKeys.open(
-                        file, security.password().orElse(""), () -> new KeystoreSettings(file).password(), wallClock));
-            } catch (InitException e) {
-                throw e.isTemporary()
-                        ? new StartException(Reason.NOT_YET, String.valueOf(e.getMessage()), e)
-                        : new StartException(Reason.INCOMPLETE, "awa.security.keystore: " + e.getMessage(), e);
-            }
-        }
-        return Optional.empty();
-    }
-
     private Awa assemble() {
-        keys = openKeys();
-        var machineSetup = new MachineSetup(config, keys.isPresent());
+        var keySource = new KeySource(config, wallClock);
+        keys = keySource.openFile();
         var storage = new Storage(config, plan, wallClock);
         if (config.place().directory().map(DataDirectory::isNew).orElse(true)) {
             HeapCheck.ofProcess().requireRoomFor(config);
@@ -181,12 +170,17 @@ final class NodeAssembly {
                 .ifPresent(unused -> StartMode.requireStartMode(plan, config));
         DataDirectory data = openData();
         closeSequence.add(() -> releaseWhenClosed(data));
+        if (config.start().discovery().keysInDatabase()) {
+            keys = storage.discoveryTable().map(table -> keySource.openDatabase(table, data.path(), closeSequence));
+        }
+        var machineSetup = new MachineSetup(config, keys.isPresent());
         FileLog log = data.openLog(LogOptions.standard(), System::nanoTime);
         var startMode = new StartMode(plan, config, data, System::nanoTime, wallClock::millis);
         Optional<UUID> cluster = startMode.cluster();
         Channel channel;
         try {
-            channel = openChannel(data, cluster, startMode, machineSetup.timing());
+            channel = new PortSelection(config, data.path())
+                    .open(listen -> openChannel(data, listen, startMode, machineSetup.timing()));
         } catch (StartException e) {
             throw startMode.withPreviousAddress(e);
         }
@@ -199,6 +193,7 @@ final class NodeAssembly {
                 .map(place -> closeSequence.add(new TieBreakerCaller(
                         threads, place, new TieBreakerMemory(data), mailbox, config::masked, System::nanoTime)));
         tieBreaker.ifPresent(given -> machine.withWitness());
+        Optional<DiscoveryCaller> discovery = storage.discoveryTable().map(table -> openDiscovery(table, data));
 
         knownNodesWriter = data.path()
                 .map(directory -> closeSequence.add(new KnownNodesWriter(
@@ -209,7 +204,7 @@ final class NodeAssembly {
                 this::published);
         var history = new KeyHistory();
         var records = new ReplicatedRecords(() -> snapshots.latest().keys().view(), history);
-        var statusAssembler = new StatusAssembler(snapshots, records, threads, wallClock::instant);
+        var statusAssembler = new StatusAssembler(snapshots, records, threads, wallClock::instant, messages);
         receiver.setStatusSupplier(() -> Optional.of(statusAssembler.status())
                 .filter(status -> !status.nodes().isEmpty())
                 .map(StatusCodec::encode));
@@ -243,7 +238,9 @@ final class NodeAssembly {
                 bus,
                 history,
                 reachabilityCheck,
-                ask -> tieBreaker.ifPresent(given -> given.ask(ask)));
+                ask -> tieBreaker.ifPresent(given -> given.ask(ask)),
+                query -> discovery.ifPresent(given -> given.ask(query)),
+                messages.wording());
         var loop = closeSequence.add(new NodeLoop(
                 threads, machine, mailbox, dispatcher, clock, failure -> loopFailed(failure, snapshots, channel)));
         closeSequence.add(channel);
@@ -256,7 +253,7 @@ final class NodeAssembly {
         loop.start();
 
         LongSupplier nanos = () -> clock.get().nanos();
-        var commands = new CommandSubmitter(calls);
+        var commands = new CommandSubmitter(calls, messages);
         Optional<CrashNotifier> guard = guard();
         var exec = new NodeExec(
                 threads, ExecSettings.of(config), closeSequence.add(new ProgramRunner(threads, nanos)), wallClock);
@@ -319,12 +316,22 @@ final class NodeAssembly {
         closeSequence.add(data::announceClose); // closed first
         if (config.network().isLoopback()) {
             LOG.info(
-                    "node={} listens on {}, where other hosts cannot reach it; to allow that, set awa.bind and"
-                            + " awa.security.keystore",
+                    "node={} listens on {}, where other hosts cannot reach it; to allow that, set {}",
                     name,
-                    Node.address(config.network().bind(), channel.port()));
+                    Node.address(config.network().bind(), channel.port()),
+                    discovery.isPresent()
+                            ? "awa.security.keystore or awa.discovery.keys=database"
+                            : "awa.bind and awa.security.keystore");
         }
         return awa;
+    }
+
+    private DiscoveryCaller openDiscovery(DiscoveryTable table, DataDirectory data) {
+        var caller = closeSequence.add(new DiscoveryCaller(threads, table, mailbox, config::masked, System::nanoTime));
+        if (config.identity().lifetime() == Lifetime.EPHEMERAL) {
+            closeSequence.add(() -> caller.deregister(data.identity().node()));
+        }
+        return caller;
     }
 
     /** Returns the directory for the marker files of the shell process that stops packages. */
@@ -381,14 +388,15 @@ final class NodeAssembly {
         }
     }
 
-    private Channel openChannel(DataDirectory data, Optional<UUID> cluster, StartMode startMode, ChannelTiming timing) {
+    private Channel openChannel(
+            DataDirectory data, ChannelOptions.Listen listen, StartMode startMode, ChannelTiming timing) {
         OptionalInt port = config.identity().port();
         ChannelOptions options = ChannelOptions.of(
                         config.identity().cluster(),
                         data.identity().node(),
                         name,
                         data.identity().incarnation())
-                .listenOn(config.network().bind(), startMode.firstPort(), port.isPresent())
+                .listenOn(listen.host(), listen.port(), listen.portIsFixed())
                 .withPeers(
                         config.start().join().stream().map(HostPort::toString).toList())
                 .timed(timing);
@@ -407,7 +415,7 @@ final class NodeAssembly {
             channel.registerMBeans(
                     plan.resource(MBeanServer.class).orElseGet(ManagementFactory::getPlatformMBeanServer));
         }
-        cluster.ifPresent(channel::setClusterId);
+        data.identity().clusterId().ifPresent(channel::setClusterId);
         channel.open(receiver);
         closeSequence.add(channel);
         return channel;

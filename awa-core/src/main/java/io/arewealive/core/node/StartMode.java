@@ -4,14 +4,17 @@ import io.arewealive.AwaProvider;
 import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
 import io.arewealive.core.consensus.state.ClusterState;
+import io.arewealive.core.consensus.state.FencingTokens;
+import io.arewealive.core.consensus.state.OfflineLogSurvey;
 import io.arewealive.core.consensus.step.BootstrapPromise;
+import io.arewealive.core.failover.leadership.LastRecovery;
 import io.arewealive.core.network.Channel;
-import io.arewealive.core.network.ChannelOptions;
 import io.arewealive.core.runtime.LogWriter;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.storage.log.DataDirectory;
@@ -20,9 +23,10 @@ import io.arewealive.core.storage.log.LastStart;
 import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,37 +72,16 @@ final class StartMode {
 
     /** Verifies that an empty node is configured to bootstrap or join a cluster. Called before anything is written to the disk. */
     static void requireStartMode(AwaProvider.Plan plan, AwaConfig config) {
-        boolean isConfigured = config.start().first() || !config.start().join().isEmpty();
+        boolean isConfigured = config.start().first()
+                || !config.start().join().isEmpty()
+                || config.start().discovery().database();
         if (!isConfigured && (plan.standalone() || plan.failFast())) {
             throw new StartException(
                     Reason.NO_START_GIVEN,
-                    "the data directory is empty and no start mode is configured: set awa.first=true (--first) on the"
-                            + " first node of a new cluster, or awa.join=HOST:PORT (--join) to join one");
-        }
-    }
-
-    /**
-     * Returns the port to listen on, or the first one to try if none is configured: preferably the port of the previous start, which other
-     * nodes know.
-     */
-    int firstPort() {
-        return config.identity()
-                .port()
-                .orElseGet(() -> data.path()
-                        .map(LastStart::read)
-                        .map(last -> last.get(LastStart.FREE_PORT))
-                        .filter(port -> port.matches("[1-9]\\d{0,4}"))
-                        .map(Integer::parseInt)
-                        .filter(this::isFree)
-                        .orElse(ChannelOptions.DEFAULT_PORT));
-    }
-
-    private boolean isFree(int port) {
-        try (var socket =
-                new ServerSocket(port, 1, InetAddress.getByName(config.network().bind()))) {
-            return socket.isBound();
-        } catch (IOException | IllegalArgumentException e) {
-            return false;
+                    "the data directory is empty and no start mode is configured: "
+                            + (plan.standalone()
+                                    ? "set awa.first=true (--first) on the first node of a new cluster, or awa.join=HOST:PORT (--join) to join one"
+                                    : "call database(dataSource) on all instances, or first() on one (awa.first=true) and join(address) on the others (awa.join)"));
         }
     }
 
@@ -184,6 +167,11 @@ final class StartMode {
             }
 
             @Override
+            public FileLog formCluster(ClusterEntry cluster) {
+                return StartMode.this.formCluster(cluster);
+            }
+
+            @Override
             public FileLog startEpoch(Epoch epoch) {
                 data.beginEpoch(epoch);
                 return data.openLog(LogOptions.standard(), nanos);
@@ -191,10 +179,35 @@ final class StartMode {
         };
     }
 
+    private FileLog formCluster(ClusterEntry cluster) {
+        long now = wallMillis.getAsLong();
+        var initial = OfflineLogSurvey.of(cluster.clusterId(), readClosedLog())
+                .form(
+                        data.identity().node(),
+                        cluster,
+                        config.clusterSeed(),
+                        LastRecovery.write(Instant.ofEpochMilli(now)),
+                        now);
+        data.formCluster(cluster.clusterId(), cluster.epoch(), initial.meta(), initial.data());
+        return data.openLog(LogOptions.standard(), nanos);
+    }
+
+    private RecoveredState readClosedLog() {
+        if (data.identity().clusterId().isEmpty()) {
+            return RecoveredState.empty();
+        }
+        try (FileLog log = data.openLog(LogOptions.standard(), nanos)) {
+            return log.recovered();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private RecoveredState bootstrap(FileLog log, UUID clusterId) {
         RecoveredState founding = RecoveredState.forBootstrap(data.identity().node());
         SnapshotMeta meta = founding.snapshot();
-        var state = ClusterState.bootstrapSnapshot(clusterId, config.clusterSeed(), wallMillis.getAsLong());
+        var state = ClusterState.bootstrapSnapshot(
+                clusterId, config.clusterSeed(), FencingTokens.floorAt(wallMillis.getAsLong()));
         log.installSnapshot(new RaftEffect.PersistSnapshot(0, meta, state, true));
         data.joined(clusterId);
         return new RecoveredState(founding.hardState(), 1, meta, state, List.of());

@@ -43,6 +43,7 @@ final class StatusAssembler {
 
     private final SnapshotHolder snapshots;
     private final Threads threads;
+    private final Messages messages;
     private final ReplicatedRecords records;
     private final ServiceSection services;
     private final HeapCheck heap = HeapCheck.ofProcess();
@@ -58,7 +59,13 @@ final class StatusAssembler {
             @Nullable ClusterStatus shown) {}
 
     /** @param wall the current time, to detect expired records */
-    StatusAssembler(SnapshotHolder snapshots, ReplicatedRecords records, Threads threads, Supplier<Instant> wall) {
+    StatusAssembler(
+            SnapshotHolder snapshots,
+            ReplicatedRecords records,
+            Threads threads,
+            Supplier<Instant> wall,
+            Messages messages) {
+        this.messages = messages;
         this.snapshots = snapshots;
         this.records = records;
         this.threads = threads;
@@ -133,7 +140,7 @@ final class StatusAssembler {
                 .with(Section.SCHEDULES, schedules)
                 .with(Section.DRIVERS, driverStatuses)
                 .with(Section.PACKAGES, packages);
-        if (added.isEmpty() && sections.equals(status.sections())) {
+        if (added.isEmpty() && status.problems().isEmpty() && sections.equals(status.sections())) {
             return status;
         }
         AssembledStatus former = last;
@@ -148,9 +155,10 @@ final class StatusAssembler {
         return shown;
     }
 
-    private static ClusterStatus with(ClusterStatus status, List<Problem> added) {
+    private ClusterStatus with(ClusterStatus status, List<Problem> added) {
         List<Problem> problems = new ArrayList<>(status.problems());
         problems.addAll(added);
+        problems.replaceAll(messages::in);
         problems.sort(Comparator.comparing(Problem::severity).reversed());
         return status.with(status.nodes(), problems);
     }

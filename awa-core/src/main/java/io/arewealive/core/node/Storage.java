@@ -1,14 +1,13 @@
 package io.arewealive.core.node;
 
 import io.arewealive.AwaProvider;
-import io.arewealive.StartException;
-import io.arewealive.StartException.Reason;
 import io.arewealive.core.runtime.StoreWriter;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
 import io.arewealive.core.storage.database.StorePlace;
 import io.arewealive.core.storage.database.TableStore;
 import io.arewealive.core.storage.database.TableStores;
+import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.tiebreaker.TieBreaker;
 import io.arewealive.core.storage.tiebreaker.TieBreakers;
@@ -17,19 +16,30 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javax.sql.DataSource;
 
 /** Creates the stores that the configuration selects. */
 record Storage(AwaConfig config, AwaProvider.Plan plan, InstantSource wallClock) {
 
-    /** Returns what opens the tie-breaker, if one is configured. */
+    /** Returns the table through which the nodes find each other, if they use one. */
+    Optional<DiscoveryTable> discoveryTable() {
+        return plan.dataSource("awa.discovery")
+                .filter(unused -> config.start().discovery().database())
+                .map(database -> new DiscoveryTable(database, config.identity().cluster()));
+    }
+
+    /** Returns what opens the tie-breaker, if there is one. */
     Optional<Supplier<TieBreaker>> tieBreaker() {
+        return configuredTieBreaker()
+                .or(() -> discoveryTable().<Supplier<TieBreaker>>map(table -> () -> TieBreakers.in(table)));
+    }
+
+    private Optional<Supplier<TieBreaker>> configuredTieBreaker() {
         return config.setting("awa.witness").<Supplier<TieBreaker>>map(place -> () -> {
             if (place.startsWith("file:")) {
                 return TieBreakers.in(Path.of(place.substring("file:".length())).toAbsolutePath());
             }
             return place.equals("datasource")
-                    ? TieBreakers.in(plan.resource(DataSource.class).orElseThrow())
+                    ? TieBreakers.in(plan.dataSource("awa.witness").orElseThrow())
                     : TieBreakers.in(place, config.setting("awa.witness.user"), config.setting("awa.witness.password"));
         });
     }
@@ -47,11 +57,7 @@ record Storage(AwaConfig config, AwaProvider.Plan plan, InstantSource wallClock)
                     case NONE -> new StorePlace.None();
                     case DATASOURCE ->
                         new StorePlace.Host(
-                                plan.resource(DataSource.class)
-                                        .orElseThrow(() -> new StartException(
-                                                Reason.INCOMPLETE,
-                                                "awa.store=datasource requires a DataSource; provide one with"
-                                                        + " builder.resource(DataSource.class, …)")),
+                                plan.dataSource("awa.store").orElseThrow(),
                                 StorePlace.Host.DEFAULT_PREFIX,
                                 data.identity().node().toString(),
                                 wallClock::instant);

@@ -13,6 +13,7 @@ import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.status.Severity;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Passes the effects of the state machine to the components that execute them. Called only by the loop; never blocks. */
 public final class EffectDispatcher implements Consumer<Effect> {
@@ -21,6 +22,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
 
     private final String node;
     private final Threads threads;
+    private final UnaryOperator<String> wording;
     private final Channel channel;
     private final LogWriter log;
     private final StoreWriter store;
@@ -30,6 +32,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
     private final KeyHistory keys;
     private final ReachabilityCheck reachability;
     private final Consumer<Effect.QueryTieBreaker> tieBreaker;
+    private final Consumer<Effect.QueryDiscovery> discovery;
 
     /** Creates a dispatcher for these components. */
     public EffectDispatcher(
@@ -42,7 +45,10 @@ public final class EffectDispatcher implements Consumer<Effect> {
             EventBus events,
             KeyHistory keys,
             ReachabilityCheck dialer,
-            Consumer<Effect.QueryTieBreaker> witness) {
+            Consumer<Effect.QueryTieBreaker> witness,
+            Consumer<Effect.QueryDiscovery> discovery,
+            UnaryOperator<String> wording) {
+        this.wording = wording;
         this.node = threads.node();
         this.threads = threads;
         this.channel = channel;
@@ -54,6 +60,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
         this.keys = keys;
         this.reachability = dialer;
         this.tieBreaker = witness;
+        this.discovery = discovery;
     }
 
     @Override
@@ -77,6 +84,8 @@ public final class EffectDispatcher implements Consumer<Effect> {
             store.rebuild(image);
         } else if (effect instanceof Effect.QueryTieBreaker ask) {
             tieBreaker.accept(ask);
+        } else if (effect instanceof Effect.QueryDiscovery query) {
+            discovery.accept(query);
         } else if (effect instanceof Effect.Publish publish) {
             snapshots.publish(publish.snapshot());
         } else if (effect instanceof Effect.PublishEvent happened) {
@@ -145,7 +154,8 @@ public final class EffectDispatcher implements Consumer<Effect> {
         }
     }
 
-    private void logEvent(Severity severity, String text) {
+    private void logEvent(Severity severity, String message) {
+        String text = wording.apply(message);
         switch (severity) {
             case INFO -> LOG.info("node={} {}", node, text);
             case WARNING -> LOG.warn("node={} {}", node, text);

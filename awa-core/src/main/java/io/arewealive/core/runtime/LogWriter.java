@@ -3,6 +3,7 @@ package io.arewealive.core.runtime;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RecoveredState;
@@ -74,6 +75,9 @@ public final class LogWriter implements AutoCloseable {
 
         /** Sets the closed log aside and creates one for another epoch; returns the open log. */
         FileLog startEpoch(Epoch epoch);
+
+        /** Like {@link #startEpoch}, but the new log begins with everything in the closed one, and with this node as the only voter. */
+        FileLog formCluster(ClusterEntry cluster);
     }
 
     /** Creates a writer that has not been started. It closes the log when it is closed. */
@@ -185,6 +189,8 @@ public final class LogWriter implements AutoCloseable {
             if (retryWhileStalled(() -> begin(begun.epoch()))) {
                 mailbox.result(new Input.EpochBegun(begun.epoch()));
             }
+        } else if (effect instanceof Effect.FormCluster form && !failed) {
+            retryWhileStalled(() -> formCluster(form.cluster()));
         } else if (effect instanceof Effect.MarkOutdated old && !failed) {
             retryWhileStalled(() -> identity.outdated(old.message()));
         } else if (effect instanceof Effect.StorePromise
@@ -260,6 +266,12 @@ public final class LogWriter implements AutoCloseable {
     private void begin(Epoch epoch) {
         closeLog();
         log = identity.startEpoch(epoch);
+    }
+
+    private void formCluster(ClusterEntry cluster) {
+        closeLog();
+        log = identity.formCluster(cluster);
+        mailbox.result(new Input.ClusterFormed(cluster, log.recovered()));
     }
 
     private void save(Effect.SaveSnapshot save) {

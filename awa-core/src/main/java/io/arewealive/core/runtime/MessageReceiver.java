@@ -96,6 +96,11 @@ public final class MessageReceiver implements ChannelListener {
     }
 
     @Override
+    public void nameResolved(String address, int hosts) {
+        mailbox.result(new Input.NameResolved(address, hosts));
+    }
+
+    @Override
     public void clusterFound(String place) {
         mailbox.offerMinor(new Input.ClusterFound(place));
     }

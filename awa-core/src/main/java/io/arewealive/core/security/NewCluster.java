@@ -34,13 +34,13 @@ final class NewCluster {
     }
 
     Map<String, byte[]> files(Path directory, String name) {
-        String password = password();
+        String password = password(random);
         KeyFile keys = maker.make(directory, name, password);
         return Map.of(
                 ClusterPart.PASSWORD, line(password),
                 ClusterPart.KEYS, keys.bytes(),
-                ClusterPart.SNMP_AUTH, line(password()),
-                ClusterPart.SNMP_PRIV, line(password()),
+                ClusterPart.SNMP_AUTH, line(password(random)),
+                ClusterPart.SNMP_PRIV, line(password(random)),
                 ClusterPart.SETTINGS, settings(name));
     }
 
@@ -50,7 +50,7 @@ final class NewCluster {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private String password() {
+    static String password(SecureRandom random) {
         byte[] bytes = new byte[PASSWORD_BYTES];
         random.nextBytes(bytes);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);

@@ -51,7 +51,7 @@ public record AwaConfig(
      * @param cluster the name of the cluster
      * @param name unique in the cluster
      * @param host what other nodes connect to
-     * @param port on which this node listens and to which other nodes connect; if empty, the first free port from 7800 to 7809
+     * @param port on which this node listens and to which other nodes connect; if empty, it is selected at the start
      * @param lifetime of the node's entry in the node table
      * @param votes whether this node may become a voter
      * @param witness whether this node only votes and runs nothing
@@ -72,11 +72,18 @@ public record AwaConfig(
      * @param join nodes through which this node joins
      * @param bootstrap how the cluster is bootstrapped
      * @param replace whether this node, if it has no data, replaces an offline node of the same name
+     * @param discovery for nodes without fixed addresses
      */
-    public record Start(boolean first, List<HostPort> join, Bootstrap bootstrap, boolean replace) {
+    public record Start(
+            boolean first, List<HostPort> join, Bootstrap bootstrap, boolean replace, DiscoverySettings discovery) {
         /** Copies the list. */
         public Start {
             join = List.copyOf(join);
+        }
+
+        /** Returns whether the nodes in {@code awa.join}, which include this one, bootstrap the cluster together. */
+        public boolean bootstrapsTogether() {
+            return bootstrap == Bootstrap.SEEDS || discovery.expectedInstances().isPresent();
         }
     }
 
@@ -154,6 +161,11 @@ public record AwaConfig(
     /** Returns whether a management interface is enabled. An interface is enabled unless its setting {@code enabled} is false. */
     public boolean isEnabled(Face face) {
         return !setting("awa." + face.name() + ".enabled").orElse("").equals("false");
+    }
+
+    /** Returns whether the operating system selects the port. */
+    public boolean usesAnyPort() {
+        return setting(Keys.PORT.name()).equals(Optional.of("0"));
     }
 
     /** Returns this configuration with the port that was selected, if none was set. */

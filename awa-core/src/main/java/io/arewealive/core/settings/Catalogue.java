@@ -15,6 +15,7 @@ public final class Catalogue {
 
     private static final List<KeySpec<?>> ALL = Stream.of(
                     Keys.all(),
+                    DiscoverySettings.all(),
                     FaceKeys.all(),
                     ExecKeys.all(),
                     DriverKeys.all(),

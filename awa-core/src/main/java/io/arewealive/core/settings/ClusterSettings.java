@@ -53,7 +53,7 @@ public final class ClusterSettings {
         AwaConfig derived = assemble(texts, new ConfigProblems());
         return new AwaConfig(
                 own.identity(),
-                own.start(),
+                derived.start(),
                 own.network(),
                 own.security(),
                 own.place(),
@@ -107,7 +107,7 @@ public final class ClusterSettings {
             throws ConfigException {
         return new ConfigAssembly(
                         new SettingValues(texts, problems),
-                        new Surroundings(true, "", Path.of("").toAbsolutePath(), true))
+                        new Surroundings(true, "", Path.of("").toAbsolutePath(), true, setting -> true))
                 .assemble();
     }
 }

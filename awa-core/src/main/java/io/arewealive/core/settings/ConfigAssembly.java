@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /** Creates the configuration from the values of the settings, and computes the defaults that depend on other settings. */
 final class ConfigAssembly {
@@ -31,24 +32,33 @@ final class ConfigAssembly {
      * @param standalone whether this is the launcher
      * @param hostName of this machine
      * @param workingDirectory the base of relative paths
-     * @param dataSource whether the host application provides a {@code DataSource}
+     * @param dataSource whether the host application provides a {@code DataSource} for all purposes
+     * @param hasDataSource whether it provides one for a setting
      */
-    record Surroundings(boolean standalone, String hostName, Path workingDirectory, boolean dataSource) {
+    record Surroundings(
+            boolean standalone,
+            String hostName,
+            Path workingDirectory,
+            boolean dataSource,
+            Predicate<String> hasDataSource) {
 
         Surroundings withHostName(String newHostName) {
-            return new Surroundings(standalone, newHostName, workingDirectory, dataSource);
+            return new Surroundings(standalone, newHostName, workingDirectory, dataSource, hasDataSource);
         }
     }
 
     AwaConfig assemble() {
         values.checkAll();
-        String bind = values.get(Keys.BIND, Origins.DEFAULT, defaultBind());
+        Profile profile = values.get(Keys.PROFILE);
+        var discovery = DiscoverySettings.of(values, values.get(Keys.LEASE, Origins.profile(profile), profile.lease()));
+        String bind = values.get(Keys.BIND, Origins.DEFAULT, defaultBind(discovery));
         Identity identity = identity(bind);
         Start start = new Start(
                 values.get(Keys.FIRST),
                 values.find(Keys.JOIN).orElse(List.of()),
                 values.get(Keys.BOOTSTRAP),
-                values.get(Keys.REPLACE));
+                values.get(Keys.REPLACE),
+                discovery);
         Network network = new Network(bind);
         Optional<KeystoreSettings> keystore = values.find(Keys.KEYSTORE)
                 .map(surroundings.workingDirectory()::resolve)
@@ -58,10 +68,9 @@ final class ConfigAssembly {
                 values.find(Keys.KEYSTORE_PASSWORD).or(() -> keystore.flatMap(KeystoreSettings::password)),
                 values.get(Keys.INSECURE));
         Place place = place();
-        Profile profile = values.get(Keys.PROFILE);
+
         LivenessSettings liveness = liveness(profile);
         Retention retention = new Retention(values.get(Keys.EVENTS_KEEP), values.get(Keys.EVENTS_QUEUE));
-        values.get(Keys.LEASE, Origins.profile(profile), profile.lease());
         values.get(
                 Keys.MASTER,
                 Origins.DEFAULT,
@@ -92,8 +101,8 @@ final class ConfigAssembly {
      * connect, or else on the local address of the route to them. This does not resolve host names. For the launcher, {@code awa init}
      * writes the address to the configuration.
      */
-    private String defaultBind() {
-        if (surroundings.standalone() || !values.isSet(Keys.KEYSTORE)) {
+    private String defaultBind(DiscoverySettings discovery) {
+        if (surroundings.standalone() || !(values.isSet(Keys.KEYSTORE) || discovery.keysInDatabase())) {
             return Keys.BIND.defaultText().orElseThrow();
         }
         return values.find(Keys.HOST)
@@ -112,7 +121,10 @@ final class ConfigAssembly {
                 values.get(Keys.CLUSTER),
                 values.get(Keys.NAME, Origins.DEFAULT, OwnName.nodeOn(surroundings.hostName())),
                 values.get(Keys.HOST, Origins.DEFAULT, Loopback.isWildcard(bind) ? hostOfMachine() : bind),
-                values.find(Keys.PORT).map(OptionalInt::of).orElse(OptionalInt.empty()),
+                values.find(Keys.PORT)
+                        .filter(port -> port != 0)
+                        .map(OptionalInt::of)
+                        .orElse(OptionalInt.empty()),
                 values.get(Keys.LIFETIME, Origins.DEFAULT, lifetime),
                 values.get(Keys.VOTES),
                 values.get(Keys.WITNESS));

@@ -24,7 +24,8 @@ public final class ConfigLoader {
                 plan.standalone(),
                 sources.hostName(),
                 sources.workingDirectory(),
-                plan.resource(DataSource.class).isPresent());
+                plan.resource(DataSource.class).isPresent(),
+                setting -> plan.dataSource(setting).isPresent());
         PreviousStart previousStart = PreviousStart.in(new ConfigAssembly(values, surroundings).directory());
         previousStart.fill(values);
         AwaConfig config = new ConfigAssembly(

@@ -24,8 +24,10 @@ public final class Keys {
                     "Host name or address that other nodes use to connect to this node.")
             .documentedDefault("awa.bind, or the host name if that is a wildcard address");
     static final KeySpec<Integer> PORT = KeySpec.of(
-                    "awa.node.port", ValueTypes.port(), "TCP port that other nodes use to connect to this node.")
-            .documentedDefault("the first free port from 7800 to 7809");
+                    "awa.node.port",
+                    ValueTypes.count(0, 65_535),
+                    "TCP port that other nodes use to connect to this node; 0 selects any free one.")
+            .documentedDefault("its port in the bootstrap list, or the first free port from 7800 to 7809");
     static final KeySpec<Lifetime> LIFETIME = KeySpec.of(
                     "awa.node.lifetime",
                     ValueTypes.choice(Lifetime.class),

@@ -29,7 +29,10 @@ final class SettingRules {
             Security security,
             Place place,
             LivenessSettings liveness) {
-        requireKeysBeyondLoopback(network, security);
+        if (!start.discovery().keysInDatabase()) {
+            requireKeysBeyondLoopback(network, security);
+        }
+        start.discovery().check(start, security, surroundings.hasDataSource(), this::error);
         checkHost(identity, network);
         checkPeers(start, network);
         checkFirst(start);
@@ -134,10 +137,9 @@ final class SettingRules {
         if (place.store() == StoreMode.FILE && place.directory().isEmpty()) {
             error(Keys.STORE, "\"file\" requires a data directory, but awa.data=memory; set it to memory or none");
         }
-        if (place.store() == StoreMode.DATASOURCE && !surroundings.dataSource()) {
-            error(
-                    Keys.STORE,
-                    "\"datasource\" requires builder.resource(DataSource.class, …); set it to file, memory or none");
+        if (place.store() == StoreMode.DATASOURCE
+                && !surroundings.hasDataSource().test(Keys.STORE.name())) {
+            error(Keys.STORE, "\"datasource\" requires builder.store(dataSource); set it to file, memory or none");
         }
     }
 
@@ -150,10 +152,10 @@ final class SettingRules {
     private void checkTieBreaker() {
         boolean wanted =
                 values.find(Keys.TIE_BREAKER).filter("datasource"::equals).isPresent();
-        if (wanted && !surroundings.dataSource()) {
+        if (wanted && !surroundings.hasDataSource().test(Keys.TIE_BREAKER.name())) {
             error(
                     Keys.TIE_BREAKER,
-                    "\"datasource\" requires builder.resource(DataSource.class, …); set it to jdbc:URL or file:DIRECTORY");
+                    "\"datasource\" requires builder.tieBreaker(dataSource); set it to jdbc:URL or file:DIRECTORY");
         }
     }
 

@@ -37,7 +37,7 @@ class StatusAssemblerTest {
     /** Creates an assembler for these snapshots, without any replicated record. */
     static StatusAssembler assembler(SnapshotHolder snapshots, Threads threads) {
         var records = new ReplicatedRecords(() -> snapshots.latest().keys().view(), new KeyHistory());
-        return new StatusAssembler(snapshots, records, threads, Instant::now);
+        return new StatusAssembler(snapshots, records, threads, Instant::now, Messages.UNCHANGED);
     }
 
     @Test

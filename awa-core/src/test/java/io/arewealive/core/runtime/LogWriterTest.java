@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.HardState;
@@ -194,6 +195,11 @@ class LogWriterTest {
     private static final class NoIdentityStore implements LogWriter.IdentityStore {
         @Override
         public void joined(UUID clusterId) {}
+
+        @Override
+        public FileLog formCluster(ClusterEntry cluster) {
+            throw new UnsupportedOperationException();
+        }
 
         @Override
         public void storePromise(BootstrapPromise promise) {}

@@ -76,7 +76,7 @@ class TieBreakerCallerTest {
                         threads, HangingTieBreaker::new, memory, mailbox, UnaryOperator.identity(), nanos::get)) {
             caller.ask(query(1));
             await().atMost(MINUTE).until(() -> {
-                nanos.addAndGet(TieBreakerCaller.CALL_TIMEOUT.toNanos()
+                nanos.addAndGet(BlockingCalls.CALL_TIMEOUT.toNanos()
                         + 1); // advances the clock first, so that the second request is in time
                 caller.ask(query(2)); // waits behind the first request, or is dropped
                 return connections.get() == 2;

@@ -14,8 +14,8 @@ final class BootstrapBallot {
 
     private final Ballot ballot;
     private final int majority;
-    private final Set<Integer> promised = new HashSet<>();
-    private final Set<Integer> agreed = new HashSet<>();
+    private final Set<String> promised = new HashSet<>();
+    private final Set<String> agreed = new HashSet<>();
     private Optional<Accepted> latest = Optional.empty();
     private Optional<Choice> proposed = Optional.empty();
 
@@ -32,11 +32,11 @@ final class BootstrapBallot {
      * Counts a promise. Once a majority has promised, returns what to propose: the choice accepted last, because it may have been chosen already,
      * or else this node's own one.
      */
-    Optional<Choice> promised(int place, Promise promise, Choice own) {
+    Optional<Choice> promised(String voter, Promise promise, Choice own) {
         if (!promise.ballot().equals(ballot) || proposed.isPresent()) {
             return Optional.empty();
         }
-        promised.add(place);
+        promised.add(voter);
         promise.accepted()
                 .filter(accepted -> latest.isEmpty()
                         || Comparator.comparing(Accepted::ballot).compare(accepted, latest.get()) > 0)
@@ -49,11 +49,11 @@ final class BootstrapBallot {
     }
 
     /** Counts an acceptance. Returns the choice once a majority has accepted it. */
-    Optional<Choice> agreed(int place, Ballot to) {
+    Optional<Choice> agreed(String voter, Ballot to) {
         if (!to.equals(ballot) || proposed.isEmpty()) {
             return Optional.empty();
         }
-        agreed.add(place);
+        agreed.add(voter);
         return agreed.size() >= majority ? proposed : Optional.empty();
     }
 }

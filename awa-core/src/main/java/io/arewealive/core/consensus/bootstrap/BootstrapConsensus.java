@@ -18,15 +18,15 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Lets the configured nodes agree on the one that bootstraps their cluster. It never chooses two, even if messages are lost, duplicated or
@@ -45,7 +45,11 @@ import java.util.random.RandomGenerator;
  *
  * <p>Promises, acceptances and ballot numbers are on disk before they are sent, so none is ever used twice. Places in the list are counted, not
  * nodes: a place claimed by two nodes counts for neither. If the chosen node is permanently lost before others have joined, no other node may
- * replace it; {@link #waitsFor} then returns it. Called from the node's loop only.
+ * replace it; {@link #waitsFor} then returns it.
+ *
+ * <p>If a number of nodes is expected behind a DNS name, each node has a vote, and that number of votes decides, or more than half of the name's
+ * hosts if that is more. Two such sets overlap unless twice the expected number of nodes run and the name shows only some of them. Called from
+ * the node's loop only.
  */
 public final class BootstrapConsensus {
 
@@ -54,12 +58,15 @@ public final class BootstrapConsensus {
     private static final long ATTEMPT_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long TIMEOUT_NANOS = Duration.ofMillis(1_500).toNanos();
 
+    private static final long CLUSTER_GONE_NANOS = Duration.ofSeconds(15).toNanos();
+
     private final NodeId self;
     private final BootstrapMembers members;
     private final RandomGenerator random;
     private final Acceptor acceptor;
     private final Map<NodeId, Announcement> announcements = new TreeMap<>();
     private final Deque<DelayedReply> delayedReplies = new ArrayDeque<>();
+    private final Map<String, Integer> resolvedHosts = new TreeMap<>();
     private List<Effect> effects = new ArrayList<>();
     private Set<NodeId> view = Set.of();
     private Optional<Integer> place = Optional.empty();
@@ -71,11 +78,12 @@ public final class BootstrapConsensus {
     private long now;
     private long nextAnnounceNanos;
     private long nextAttemptNanos;
+    private long clusterSeenNanos;
     private boolean clusterSeen;
     private boolean hadMajority;
 
     /** The last announcement of a node without a cluster. */
-    private record Announcement(int place, long atNanos) {}
+    private record Announcement(String voter, long atNanos) {}
 
     /** A reply that waits until a write is on disk. */
     private record DelayedReply(long write, NodeId to, Content word) {}
@@ -98,9 +106,26 @@ public final class BootstrapConsensus {
         updateMajority();
     }
 
-    /** Notes that a member of a cluster was heard. Until its next start, this node only joins and takes no part in bootstrapping. */
+    /** Sets the number of hosts to which an address in the list resolves. An expected node takes part only once it knows that. */
+    public void nameResolved(String address, int hosts) {
+        if (members.expected().isPresent() && members.places().contains(address.toLowerCase(Locale.ROOT))) {
+            resolvedHosts.put(address, hosts);
+            setOwnAddresses(Set.of());
+        }
+    }
+
+    private int quorum() {
+        return members.quorum(
+                resolvedHosts.values().stream().mapToInt(Integer::intValue).sum());
+    }
+
+    /**
+     * Notes that a member of a cluster was heard. A listed node then only joins, until its next start. An expected node does so until the
+     * cluster has been silent for a while, because all its instances may have been replaced.
+     */
     public void clusterSeen() {
         clusterSeen = true;
+        clusterSeenNanos = now;
     }
 
     /** Returns whether this node was chosen to bootstrap the cluster. */
@@ -115,7 +140,7 @@ public final class BootstrapConsensus {
 
     /** Returns whether the list contains an address of this node. */
     public boolean isListed() {
-        return place.isPresent();
+        return place.isPresent() || members.expected().isPresent();
     }
 
     /** Describes for operators what the bootstrap is waiting for. */
@@ -123,7 +148,7 @@ public final class BootstrapConsensus {
         if (clusterSeen) {
             return "a node of an existing cluster was heard, and this one waits to join it";
         }
-        if (place.isEmpty()) {
+        if (!isListed()) {
             return "none of the addresses in awa.join (" + String.join(", ", members.places())
                     + ") belongs to this node, so it waits for a cluster to join";
         }
@@ -131,9 +156,13 @@ public final class BootstrapConsensus {
             return "the node with the id " + waitsFor().get()
                     + " was chosen to bootstrap the cluster, and cannot be reached";
         }
-        int there = presentPlaces().size();
-        return there < members.majority()
-                ? there + " of the " + members.places().size() + " nodes in awa.join are up, " + members.majority()
+        int there = presentVoters().size();
+        if (members.expected().isPresent() && there < quorum()) {
+            return Math.max(1, there) + " of the " + quorum()
+                    + " instances that are needed to form the cluster are up (awa.expected-instances)";
+        }
+        return there < quorum()
+                ? there + " of the " + members.places().size() + " nodes in awa.join are up, " + quorum()
                         + " are needed to form the cluster; missing: " + String.join(", ", missing())
                 : "the nodes in awa.join are choosing the one that bootstraps the cluster";
     }
@@ -142,6 +171,7 @@ public final class BootstrapConsensus {
     public List<Effect> tick(long nowNanos, Set<NodeId> reachable) {
         now = nowNanos;
         view = reachable;
+        clusterSeen &= members.expected().isEmpty() || now - clusterSeenNanos < CLUSTER_GONE_NANOS;
         announcements.values().removeIf(sign -> now - sign.atNanos() > PRESENCE_TIMEOUT_NANOS);
         if (takesPart() && nextAnnounceNanos - now <= 0) {
             nextAnnounceNanos = now + ANNOUNCE_INTERVAL_NANOS;
@@ -166,7 +196,7 @@ public final class BootstrapConsensus {
     public List<Effect> received(NodeId from, BootstrapMessage message, long nowNanos) {
         now = nowNanos;
         if (takesPart() && message.list().equals(members.list()) && isPlace(message.place())) {
-            announcements.put(from, new Announcement(message.place(), now));
+            announcements.put(from, new Announcement(members.voterOf(from, message.place()), now));
             updateMajority();
             receive(from, message.place(), message.content());
         }
@@ -181,6 +211,7 @@ public final class BootstrapConsensus {
     }
 
     private void receive(NodeId from, int fromPlace, Content word) {
+        String voter = members.voterOf(from, fromPlace);
         if (word instanceof Prepare prepare) {
             yieldTo(prepare.ballot());
             reply(from, acceptor.prepare(prepare));
@@ -192,13 +223,13 @@ public final class BootstrapConsensus {
                 attempt.filter(a -> a.ballot().equals(promise.ballot()))
                         .ifPresent(a -> sendToOthers(new Prepare(a.ballot())));
             }
-            if (isUnique(fromPlace)) {
-                attempt.flatMap(a -> a.promised(fromPlace, promise, new Choice(self, newClusterId(random))))
+            if (isUnique(voter)) {
+                attempt.flatMap(a -> a.promised(voter, promise, new Choice(self, newClusterId(random))))
                         .ifPresent(choice -> propose(new Propose(promise.ballot(), choice)));
             }
         } else if (word instanceof Agreed agreed) {
-            if (isUnique(fromPlace)) {
-                attempt.flatMap(a -> a.agreed(fromPlace, agreed.ballot())).ifPresent(this::chosen);
+            if (isUnique(voter)) {
+                attempt.flatMap(a -> a.agreed(voter, agreed.ballot())).ifPresent(this::chosen);
             }
         } else if (word instanceof Rejected late) {
             highestRound = Math.max(highestRound, late.promised().round());
@@ -246,7 +277,7 @@ public final class BootstrapConsensus {
     }
 
     private boolean mayAttempt() {
-        return takesPart() && chosen.isEmpty() && presentPlaces().size() >= members.majority();
+        return takesPart() && chosen.isEmpty() && presentVoters().size() >= quorum();
     }
 
     private boolean takesPart() {
@@ -256,7 +287,7 @@ public final class BootstrapConsensus {
     private void begin() {
         nextAttemptNanos = now + ATTEMPT_NANOS + jitter();
         highestRound++;
-        var ballots = new BootstrapBallot(new Ballot(highestRound, self), members.majority());
+        var ballots = new BootstrapBallot(new Ballot(highestRound, self), quorum());
         attempt = Optional.of(ballots);
         receive(
                 self,
@@ -273,7 +304,7 @@ public final class BootstrapConsensus {
     private void updateMajority() {
         boolean now = mayAttempt();
         if (now && !hadMajority) {
-            boolean first = presentPlaces().iterator().next().equals(place.orElseThrow());
+            boolean first = presentVoters().get(0).equals(members.voterOf(self, place.orElseThrow()));
             nextAttemptNanos = this.now + (first ? 0 : TIMEOUT_NANOS + jitter());
         }
         hadMajority = now;
@@ -286,7 +317,7 @@ public final class BootstrapConsensus {
     private void send(NodeId to, Content word) {
         int from = place.orElse(-1);
         if (to.equals(self)) {
-            receive(self, from, word);
+            place.ifPresent(own -> receive(self, own, word));
         } else {
             effects.add(new Effect.Send(to, new Message.Bootstrap(new BootstrapMessage(members.list(), from, word))));
         }
@@ -296,32 +327,23 @@ public final class BootstrapConsensus {
         return number >= 0 && number < members.places().size();
     }
 
-    /** Returns whether a place is claimed by exactly one node, as far as was heard recently. */
-    private boolean isUnique(int number) {
-        long claims = announcements.values().stream()
-                        .filter(sign -> sign.place() == number)
-                        .count()
-                + (place.equals(Optional.of(number)) ? 1 : 0);
-        return claims == 1;
+    /** Returns whether a vote is claimed by exactly one node, as far as was heard recently. */
+    private boolean isUnique(String voter) {
+        return claimedVotes().filter(voter::equals).count() == 1;
     }
 
-    private Set<Integer> presentPlaces() {
-        Set<Integer> present = new TreeSet<>();
-        announcements.values().forEach(sign -> present.add(sign.place()));
-        place.ifPresent(present::add);
-        present.removeIf(number -> !isUnique(number));
-        return present;
+    private Stream<String> claimedVotes() {
+        return Stream.concat(
+                announcements.values().stream().map(Announcement::voter),
+                place.map(own -> members.voterOf(self, own)).stream());
+    }
+
+    private List<String> presentVoters() {
+        return claimedVotes().filter(this::isUnique).sorted().toList();
     }
 
     private List<String> missing() {
-        Set<Integer> present = new HashSet<>(presentPlaces());
-        List<String> missing = new ArrayList<>();
-        for (int i = 0; i < members.places().size(); i++) {
-            if (!present.contains(i)) {
-                missing.add(members.places().get(i));
-            }
-        }
-        return missing;
+        return members.places().stream().filter(voter -> !isUnique(voter)).toList();
     }
 
     /** Returns a random id for a new cluster. */

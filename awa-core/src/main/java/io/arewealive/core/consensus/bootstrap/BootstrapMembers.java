@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.bootstrap;
 
 import io.arewealive.core.consensus.step.BootstrapPromise;
+import io.arewealive.node.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -13,9 +14,15 @@ import java.util.UUID;
  * The configured nodes that bootstrap a cluster together.
  *
  * @param places their addresses without duplicates, in an order that does not depend on the configuration
+ * @param expected if present, the addresses stand for any number of nodes, and this many of them must agree
  * @param promise what this node has promised already
  */
-public record BootstrapMembers(List<String> places, BootstrapPromise promise) {
+public record BootstrapMembers(List<String> places, Optional<Integer> expected, BootstrapPromise promise) {
+
+    /** Creates a list with one address for each node. */
+    public BootstrapMembers(List<String> places, BootstrapPromise promise) {
+        this(places, Optional.empty(), promise);
+    }
 
     /** Normalizes and sorts the addresses. */
     public BootstrapMembers {
@@ -28,15 +35,26 @@ public record BootstrapMembers(List<String> places, BootstrapPromise promise) {
 
     /** Returns an id that identifies this list of addresses. */
     UUID list() {
-        return UUID.nameUUIDFromBytes(String.join(",", places).getBytes(StandardCharsets.UTF_8));
+        return UUID.nameUUIDFromBytes(
+                (String.join(",", places) + expected.map(count -> " " + count).orElse(""))
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
-    int majority() {
-        return places.size() / 2 + 1;
+    /** Returns how many votes decide, if the addresses resolve to this number of hosts. */
+    int quorum(int resolvedHosts) {
+        return expected.map(count -> Math.max(count, resolvedHosts / 2 + 1)).orElse(places.size() / 2 + 1);
+    }
+
+    /** Returns whose vote a node casts: that of its place in the list, or its own if the list does not name single nodes. */
+    String voterOf(NodeId node, int place) {
+        return expected.isPresent() ? node.toString() : places.get(place);
     }
 
     /** Returns the position in the list of a node with these addresses. */
     Optional<Integer> placeOf(Set<String> addresses) {
+        if (expected.isPresent()) {
+            return Optional.of(0);
+        }
         OptionalInt first = addresses.stream()
                 .mapToInt(address -> places.indexOf(address.toLowerCase(Locale.ROOT)))
                 .filter(place -> place >= 0)

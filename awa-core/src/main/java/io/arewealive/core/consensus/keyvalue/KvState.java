@@ -43,7 +43,7 @@ public final class KvState implements KvView {
     private static final int SNAPSHOT_OVERHEAD = 2 * Integer.BYTES + 2 * Long.BYTES;
 
     /** Exceeds the number of leases that may have been granted after the copy from which a cluster continues. */
-    private static final long MAX_LOST_GRANTS = 1L << 30;
+    public static final long MAX_LOST_GRANTS = 1L << 30;
 
     private static final int MAX_KEYS = 10_000_000;
 

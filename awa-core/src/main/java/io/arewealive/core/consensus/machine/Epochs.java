@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
@@ -57,6 +58,23 @@ final class Epochs {
         context.beginEpoch(next);
         conflictingNodes.clear();
         context.emit(new Effect.NewEpoch(next));
+    }
+
+    /** Switches to an epoch that this node has started itself. The other parts of the machine must be reset as well. */
+    void formed(ClusterEntry cluster) {
+        String which = "cluster=" + context.setup.cluster() + " id=" + cluster.clusterId();
+        context.emit(
+                cluster.epoch().equals(Epoch.FIRST)
+                        ? new Effect.LogLine(Severity.INFO, "bootstrapped " + which)
+                        : new Effect.LogLine(
+                                Severity.WARNING,
+                                "formed " + which + " again as epoch "
+                                        + cluster.epoch().number() + ", because its former nodes are gone; it "
+                                        + (context.raft.lastIndex() > 0
+                                                ? "continues with the data of this node"
+                                                : "begins without data")));
+        context.beginEpoch(cluster.epoch());
+        conflictingNodes.clear();
     }
 
     void addProblems(List<Problem> found) {

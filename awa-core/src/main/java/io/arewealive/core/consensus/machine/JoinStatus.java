@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Reports why this node has not joined a cluster yet: in the status, and in the log for operators who watch a server start. The log line appears
@@ -24,6 +25,7 @@ final class JoinStatus {
     private final Joining joining;
     private final Optional<BootstrapConsensus> bootstrap;
     private final RefusedPeers refusedPeers;
+    private final Supplier<Optional<Problem>> discoveryProblem;
     private Set<String> unresolvedAddresses = Set.of();
     private String lastMessage = "";
     private long nextNanos;
@@ -32,11 +34,13 @@ final class JoinStatus {
             MachineContext context,
             Joining joining,
             Optional<BootstrapConsensus> bootstrap,
-            RefusedPeers refusedPeers) {
+            RefusedPeers refusedPeers,
+            Supplier<Optional<Problem>> discoveryProblem) {
         this.context = context;
         this.joining = joining;
         this.bootstrap = bootstrap;
         this.refusedPeers = refusedPeers;
+        this.discoveryProblem = discoveryProblem;
         this.nextNanos = context.now.nanos() + TIMEOUT_NANOS;
     }
 
@@ -54,10 +58,13 @@ final class JoinStatus {
         if (!reason.equals(lastMessage)) {
             lastMessage = reason;
             nextNanos = context.now.nanos() + REPORT_INTERVAL_NANOS;
-            context.emit(new Effect.LogLine(Severity.WARNING, "has not joined a cluster yet: " + reason));
+            context.emit(new Effect.LogLine(
+                    Severity.WARNING,
+                    "has not joined a cluster yet: " + reason + (usesDatabase() ? "; " + remedy() : "")));
         }
     }
 
+    /** Returns why this node has not joined yet; afterwards, any problem of the discovery table. */
     Optional<Problem> problem() {
         return isWaiting()
                 ? Optional.of(new Problem(
@@ -65,7 +72,7 @@ final class JoinStatus {
                         context.setup.self().name(),
                         "this node has not joined a cluster yet: " + reason(),
                         remedy()))
-                : Optional.empty();
+                : discoveryProblem.get();
     }
 
     /** Returns whether this node is waiting to join. A node that was refused is not; its refusal is reported elsewhere. */
@@ -79,12 +86,16 @@ final class JoinStatus {
         }
         List<String> reasons = new ArrayList<>();
         bootstrap.map(BootstrapConsensus::progress).or(joining::obstacle).ifPresent(reasons::add);
+        discoveryProblem.get().map(Problem::message).ifPresent(reasons::add);
         portMismatch()
                 .ifPresent(address -> reasons.add(address + " is this host, but this node listens on "
                         + context.setup.self().address()));
         mismatch().map(Problem::message).ifPresent(reasons::add);
         if (reasons.isEmpty()) {
-            reasons.add(isAlone() ? "none of the addresses in awa.join answers" : "waiting for an answer");
+            reasons.add(
+                    isAlone() && !usesDatabase()
+                            ? "none of the addresses in awa.join answers"
+                            : "waiting for an answer");
         }
         if (!unresolvedAddresses.isEmpty()) {
             reasons.add("names that cannot be resolved: " + String.join(", ", new TreeSet<>(unresolvedAddresses)));
@@ -99,6 +110,9 @@ final class JoinStatus {
         if (bootstrap.flatMap(BootstrapConsensus::waitsFor).isPresent()) {
             return "start that node again; if it is lost for good, stop all nodes of the list, empty their data"
                     + " directories and start them again";
+        }
+        if (usesDatabase()) {
+            return mismatch().or(discoveryProblem).map(Problem::remedy).orElse("wait a moment");
         }
         return mismatch()
                 .map(Problem::remedy)
@@ -123,6 +137,10 @@ final class JoinStatus {
                 .flatMap(unused -> context.setup.join().stream()
                         .filter(address -> address.startsWith(host))
                         .findFirst());
+    }
+
+    private boolean usesDatabase() {
+        return context.setup.arrival().discovery().isPresent();
     }
 
     private boolean isAlone() {

@@ -210,7 +210,7 @@ final class LeaderDuties {
             return standing.state() == NodeState.LEFT;
         }
         long since = offlineSince.computeIfAbsent(node, first -> context.now.nanos());
-        return context.now.nanos() - since > EPHEMERAL_RETENTION_NANOS;
+        return context.now.nanos() - since > EPHEMERAL_RETENTION_NANOS || context.isGone.test(node);
     }
 
     private Optional<Command.FailureDecision> failureDecision(Node node) {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** State shared by the parts of a node's machine during a step: current knowledge, time and outgoing effects. Makes no decisions. */
 final class MachineContext {
@@ -48,6 +49,16 @@ final class MachineContext {
     /** Addresses of the nodes that were known before the current epoch. */
     List<String> formerAddresses = List.of();
 
+    /** Addresses of the other nodes in the discovery table. */
+    List<String> discoveredAddresses = List.of();
+
+    /** Whether the channel waits for these addresses. Without them it would create a view of its own, and merging views is slow. */
+    boolean awaitsAddresses;
+
+    /** Tests whether the discovery table confirms that a node has stopped. */
+    Predicate<NodeId> isGone = node -> false;
+
+    RaftPermission permission = RaftPermission.ALL;
     Now now;
     ClusterState state;
     RaftView raft;
@@ -75,8 +86,8 @@ final class MachineContext {
     private List<Effect> effects = new ArrayList<>();
     private List<RaftInput> raftInputs = new ArrayList<>();
 
-    /** Latency and clock offset of a node, in milliseconds. */
-    record RoundTrip(double latencyMillis, double clockOffsetMillis) {}
+    /** Latency and clock offset of a node, and when the request was sent that measured them. */
+    record RoundTrip(double latencyMillis, double clockOffsetMillis, long sentNanos) {}
 
     MachineContext(NodeSetup setup, ClusterState state, RaftView raft, FailureDetector liveness, Now now) {
         this.setup = setup;
@@ -94,6 +105,7 @@ final class MachineContext {
         formerAddresses =
                 state.table().view().nodes().stream().map(Node::address).toList();
         epoch = next;
+        freshness.leasesLost(now.nanos());
         state = new ClusterState(state.clusterId());
         caughtUp = false;
         tableChanged();

@@ -16,6 +16,7 @@ import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +49,7 @@ public final class NodeMachine {
     private final JoinStatus joinStatus;
     private final Optional<BootstrapConsensus> bootstrap;
     private final Optional<FirstNode> firstNode;
+    private final Optional<DatabaseDiscovery> discovery;
     private final Admission admission;
     private final StaleVoters staleVoters;
     private final LeaderDuties duties;
@@ -101,7 +103,7 @@ public final class NodeMachine {
         this.databaseUpdates = new DatabaseUpdates(context);
         this.epochs = new Epochs(context);
         var refusals = new RefusedPeers();
-        this.joinStatus = new JoinStatus(context, joining, bootstrap, refusals);
+        this.joinStatus = new JoinStatus(context, joining, bootstrap, refusals, this::discoveryProblem);
         this.problems =
                 new StatusProblems(context, quorum, joinStatus, refusals, databaseUpdates, epochs, twoNodeQuorum);
         this.statusBuilder = new StatusBuilder(context, quorum, problems);
@@ -117,9 +119,15 @@ public final class NodeMachine {
                 recovered,
                 new Replication.Parts(
                         submissions, linearReads, leaseExpiry, duties, ownRowUpdates, problems, databaseUpdates));
+        this.discovery =
+                setup.arrival().discovery().map(given -> new DatabaseDiscovery(context, given, replication, random));
         this.logNotices = new LogNotices(context, quorum);
         this.publishedNanos = now.nanos() - MAX_SNAPSHOT_AGE_NANOS;
         context.tableChanged();
+    }
+
+    private Optional<Problem> discoveryProblem() {
+        return discovery.flatMap(DatabaseDiscovery::problem);
     }
 
     /** Sets the epoch of this node's log. Call before the first step. */
@@ -147,6 +155,7 @@ public final class NodeMachine {
         context.now = now;
         context.raft = raft.view();
         applySettings();
+        discovery.ifPresent(DatabaseDiscovery::updatePermission);
         inputs.forEach(this::handle);
         context.stepDelayed(lateNanos);
         replication.checkDisk();
@@ -168,6 +177,7 @@ public final class NodeMachine {
         statusPolling.tick();
         stepRaft();
         presence.updateCaughtUp();
+        discovery.ifPresent(DatabaseDiscovery::tick);
         linearReads.finish();
         updateFreshness();
         reportReachable();
@@ -208,7 +218,7 @@ public final class NodeMachine {
      * work: wake-ups cause most of the cost of an idle node.
      */
     public long deadlineNanos() {
-        long deadline = Math.min(raft.deadlineNanos(), context.liveness.deadlineNanos(context.now.nanos()));
+        long deadline = Math.min(replication.deadlineNanos(), context.liveness.deadlineNanos(context.now.nanos()));
         deadline = Math.min(deadline, Math.min(submissions.deadlineNanos(), statusPolling.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(joinDeadlineNanos(), gracefulLeave.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(linearReads.deadlineNanos(), leaseExpiry.deadlineNanos()));
@@ -217,6 +227,8 @@ public final class NodeMachine {
                 deadline,
                 deferrableDeadlineNanos() + context.tuning.liveness().beat().toNanos() / 4);
         deadline = Math.min(deadline, twoNodeQuorum.deadlineNanos());
+        deadline = Math.min(
+                deadline, discovery.map(DatabaseDiscovery::deadlineNanos).orElse(Long.MAX_VALUE));
         return context.inCluster
                 ? deadline
                 : Math.min(
@@ -295,6 +307,12 @@ public final class NodeMachine {
             updateBootstrap(f -> f.promiseStored(kept.number()));
         } else if (input instanceof Input.Bootstrapped founded) {
             bootstrapped(founded);
+        } else if (input instanceof Input.ClusterFormed formed) {
+            clusterFormed(formed);
+        } else if (input instanceof Input.DiscoveryAnswered answered) {
+            discovery.ifPresent(each -> each.answered(answered.request(), answered.answer()));
+        } else if (input instanceof Input.NameResolved name) {
+            bootstrap.ifPresent(each -> each.nameResolved(name.address(), name.hosts()));
         } else if (input instanceof Input.NodeIdChanged renamed) {
             renamed(renamed.id());
         } else if (input instanceof Input.DuplicateNode twin) {
@@ -345,6 +363,7 @@ public final class NodeMachine {
             context.tuning = context.setup.underCluster().apply(agreed.values());
             context.liveness.setTiming(context.tuning.liveness());
             raft.setTiming(context.tuning.raft());
+            discovery.ifPresent(each -> each.applySettings(agreed.values()));
             context.changed();
         }
     }
@@ -353,8 +372,13 @@ public final class NodeMachine {
         Message message = in.message().withoutEpoch();
         boolean hasCluster = !in.clusterId().equals(NO_CLUSTER);
         boolean sameCluster = context.inCluster && in.clusterId().equals(context.state.clusterId());
-        if (context.excluded || (context.inCluster && admission.rejects(in.from()))) {
+        if (context.excluded
+                || discovery.filter(DatabaseDiscovery::isForming).isPresent()
+                || (context.inCluster && admission.rejects(in.from()))) {
             return;
+        }
+        if (hasCluster) {
+            discovery.ifPresent(each -> each.heard(in.from()));
         }
         if (sameCluster) {
             presence.received(in.withoutEpoch());
@@ -394,6 +418,10 @@ public final class NodeMachine {
 
     private void beginEpoch(Epoch epoch) {
         epochs.begin(epoch);
+        resetForEpoch();
+    }
+
+    private void resetForEpoch() {
         raft = new RaftMachine(
                 context.self(), context.tuning.raft(), RecoveredState.empty(), random, context.now.nanos());
         replication.resetForEpoch(raft);
@@ -415,7 +443,7 @@ public final class NodeMachine {
 
     private void handleMessage(NodeId from, long incarnation, Message message) {
         if (message instanceof Message.Raft engine) {
-            if (staleVoters.mayVote(from, incarnation)) {
+            if (context.permission != RaftPermission.NONE && staleVoters.mayVote(from, incarnation)) {
                 context.raft(new RaftInput.Received(from, engine.message()));
             }
         } else if (message instanceof Message.Heartbeat beat) {
@@ -462,6 +490,15 @@ public final class NodeMachine {
         enterCluster(founded.clusterId());
     }
 
+    private void clusterFormed(Input.ClusterFormed formed) {
+        epochs.formed(formed.cluster());
+        resetForEpoch();
+        restart(formed.recovered());
+        enterCluster(formed.cluster().clusterId());
+        discovery.ifPresent(DatabaseDiscovery::formed);
+        replication.logOpened();
+    }
+
     /** Takes over the id of the node table entry that was reserved for this node. */
     private void renamed(NodeId id) {
         context.emit(new Effect.LogLine(
@@ -476,6 +513,7 @@ public final class NodeMachine {
         raft = new RaftMachine(context.self(), context.tuning.raft(), recovered, random, context.now.nanos());
         context.raft = raft.view();
         replication.begin(raft, recovered);
+        replication.updateCandidacy();
     }
 
     private void joined(UUID clusterId) {

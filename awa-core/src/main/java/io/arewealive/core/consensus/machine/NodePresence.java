@@ -238,8 +238,14 @@ final class NodePresence {
         context.liveness.monitor(monitored, context.now);
         context.facts.keySet().retainAll(monitored.keySet());
         context.roundTrips.keySet().retainAll(monitored.keySet());
-        suspectedNodes.retainAll(monitored.keySet());
-        context.emit(new Effect.SetPeers(addresses.stream().distinct().toList()));
+        suspectedNodes.stream()
+                .filter(node -> !monitored.containsKey(node))
+                .toList()
+                .forEach(this::clearSuspicion); // a deleted node may return with the same id
+        addresses.addAll(context.discoveredAddresses);
+        if (!context.awaitsAddresses) {
+            context.emit(new Effect.SetPeers(addresses.stream().distinct().toList()));
+        }
     }
 
     /**

@@ -69,11 +69,15 @@ public record NodeSetup(
      * @param replace whether it replaces an offline node of the same name
      * @param bootstrapMembers the nodes that bootstrap the cluster together, if configured
      * @param first for the node that bootstraps the cluster alone: how long it first waits for contact from an existing cluster; otherwise empty
+     * @param discovery present if the nodes find each other through a database
      */
-    public record Arrival(boolean replace, Optional<BootstrapMembers> bootstrapMembers, Optional<Duration> first) {
-
+    public record Arrival(
+            boolean replace,
+            Optional<BootstrapMembers> bootstrapMembers,
+            Optional<Duration> first,
+            Optional<DiscoverySetup> discovery) {
         /** Joins an existing cluster as a new node. */
-        public static final Arrival PLAIN = new Arrival(false, Optional.empty(), Optional.empty());
+        public static final Arrival PLAIN = new Arrival(false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**

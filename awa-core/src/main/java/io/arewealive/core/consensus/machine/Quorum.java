@@ -66,7 +66,7 @@ final class Quorum {
     /** Returns the explanation for a client if only this node takes no part in decisions, while others may. */
     Optional<String> localFault() {
         return context.disk == DiskState.FAILED
-                ? Optional.of("the log of this node has stopped (see awa status on this node); use another node")
+                ? Optional.of("the log of this node has stopped (see its status); use another node")
                 : Optional.empty();
     }
 

@@ -103,8 +103,25 @@ final class Replication {
         }
     }
 
+    /** Processes no Raft input until {@link #logOpened}, because the log is being replaced. */
+    void pause() {
+        waitingForLog = true;
+    }
+
     void logOpened() {
         waitingForLog = false;
+        updateCandidacy();
+    }
+
+    /** Reports to Raft whether this node may be the leader. */
+    void updateCandidacy() {
+        context.raft(
+                new RaftInput.Ineligible(context.disk == DiskState.WAITS || context.permission != RaftPermission.ALL));
+    }
+
+    /** Returns when Raft needs its next step. */
+    long deadlineNanos() {
+        return waitingForLog ? Long.MAX_VALUE : raft.deadlineNanos();
     }
 
     /** Records that a snapshot could not be written. */
@@ -139,7 +156,7 @@ final class Replication {
     private void waitForDisk(String reason) {
         context.disk = DiskState.WAITS;
         problems.logFailed(reason);
-        context.raft(new RaftInput.DiskStalled(true));
+        updateCandidacy();
         reportDegraded(
                 Severity.CRITICAL,
                 "the log waits for its disk, this node takes no part in decisions: " + reason,
@@ -150,7 +167,7 @@ final class Replication {
     void logResumed() {
         diskStallDetector.reported();
         context.disk = DiskState.WORKS;
-        context.raft(new RaftInput.DiskStalled(false));
+        updateCandidacy();
         reportDegraded(Severity.INFO, "the log can be written again", Map.of("over", "true"));
     }
 

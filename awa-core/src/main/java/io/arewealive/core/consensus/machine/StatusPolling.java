@@ -93,7 +93,9 @@ final class StatusPolling {
         double latency = (context.now.nanos() - question.sentNanos()) / 1e6;
         double offset = answer.facts().wallMillis() - (context.now.wallMillis() - latency / 2);
         context.roundTrips.put(
-                from, new MachineContext.RoundTrip(latency, Math.abs(offset) <= latency / 2 + 1 ? 0 : offset));
+                from,
+                new MachineContext.RoundTrip(
+                        latency, Math.abs(offset) <= latency / 2 + 1 ? 0 : offset, question.sentNanos()));
         rounds.forEach(round -> round.awaited().remove(from));
     }
 

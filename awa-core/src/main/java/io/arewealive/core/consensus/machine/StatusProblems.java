@@ -164,8 +164,8 @@ final class StatusProblems {
 
     private void addClusterProblems(List<Problem> found) {
         boolean early = !context.caughtUp && context.now.nanos() - context.startedNanos < STARTUP_GRACE_NANOS;
+        joinStatus.problem().ifPresent(found::add);
         if (!context.inCluster) {
-            joinStatus.problem().ifPresent(found::add);
             return;
         }
         boolean othersKnown = !context.setup.join().isEmpty()

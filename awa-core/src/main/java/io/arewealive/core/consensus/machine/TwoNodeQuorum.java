@@ -303,7 +303,7 @@ final class TwoNodeQuorum {
 
     /** Returns whether this node may claim the record, as far as the record and its own state allow it. */
     private boolean mayClaim(NodeId other) {
-        boolean isFit = context.disk == DiskState.WORKS && !context.leaving;
+        boolean isFit = context.disk == DiskState.WORKS && !context.leaving && context.permission == RaftPermission.ALL;
         Optional<TieBreakerRecord> basis = isRecordOutdated()
                 ? highest.filter(it -> it.alone().isPresent() && it.number() >= unconfirmedNumber)
                 : record;

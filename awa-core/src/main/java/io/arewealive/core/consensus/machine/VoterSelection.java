@@ -31,8 +31,8 @@ import java.util.TreeSet;
  *       will return: any majority of those who voted can continue, in whatever order they were stopped.
  *   <li>An ephemeral node that stops, and a node whose table entry was deleted, always lose their vote. The number of voters then shrinks to the
  *       next odd number.
- *   <li>A voter that has been away or unable to write its log for a minute is replaced if possible. Otherwise, the number of voters does not
- *       shrink.
+ *   <li>A voter that has been away or unable to write its log for a minute is replaced if possible, an ephemeral one after five seconds.
+ *       Otherwise, the number of voters does not shrink.
  *   <li>Nodes added as voters by an operator are selected first. If there is no free place, they replace voters that were not added by an
  *       operator.
  *   <li>A witness votes only while there are too few other nodes. It lets a cluster of two nodes survive the loss of either, and is replaced by a
@@ -44,6 +44,8 @@ import java.util.TreeSet;
 final class VoterSelection {
 
     static final long REPLACE_AFTER_NANOS = Duration.ofSeconds(60).toNanos();
+    private static final long REPLACE_EPHEMERAL_AFTER_NANOS =
+            Duration.ofSeconds(5).toNanos();
 
     private final MachineContext context;
     private final Map<NodeId, Long> awaySince = new HashMap<>();
@@ -193,7 +195,8 @@ final class VoterSelection {
 
     private boolean isReplaceable(NodeId id) {
         Long since = awaySince.get(id);
-        return since != null && context.now.nanos() - since > REPLACE_AFTER_NANOS;
+        long limit = Roles.keepsVote(context, id) ? REPLACE_AFTER_NANOS : REPLACE_EPHEMERAL_AFTER_NANOS;
+        return since != null && context.now.nanos() - since > limit;
     }
 
     private boolean mayVote(NodeId id) {

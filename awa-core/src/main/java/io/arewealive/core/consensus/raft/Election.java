@@ -34,14 +34,18 @@ final class Election {
 
     private long attempt;
     private long roundStart;
-    /** Whether this node does not campaign because its disk has stalled. */
+    /** Whether this node does not campaign for now. */
     private boolean suspended;
 
     Election(Replica replica) {
         this.replica = replica;
-        Membership membership = replica.membership();
-        boolean alone = membership.isVoter(replica.self) && membership.equals(Membership.of(Set.of(replica.self)));
-        deadline = replica.now + (alone ? 0 : replica.timingNanos.election(replica.random));
+        deadline = firstDeadline(replica);
+    }
+
+    /** The only voter has no leader to wait for. */
+    private static long firstDeadline(Replica replica) {
+        boolean alone = replica.membership().equals(Membership.of(Set.of(replica.self)));
+        return replica.now + (alone ? 0 : replica.timingNanos.election(replica.random));
     }
 
     long deadline() {
@@ -50,8 +54,11 @@ final class Election {
 
     /** Sets whether this node refrains from campaigning for now. */
     void setSuspended(boolean suspend) {
-        suspended = suspend;
-        restart();
+        if (suspended != suspend) {
+            suspended = suspend;
+            accelerated = false;
+            deadline = firstDeadline(replica);
+        }
     }
 
     /** Returns whether several rounds have failed to find or elect a leader. */

@@ -22,11 +22,8 @@ public sealed interface RaftInput {
     /** The disk failed. This node takes no further part until it restarts. */
     record PersistFailed(String reason) implements RaftInput {}
 
-    /**
-     * Whether the disk has stalled, possibly for long. No data is lost, so this node remains a voter, but it is no leader and does not campaign
-     * until the disk works again.
-     */
-    record DiskStalled(boolean stalled) implements RaftInput {}
+    /** Whether this node must neither lead nor campaign, for example because its disk has stalled. It remains a voter. */
+    record Ineligible(boolean ineligible) implements RaftInput {}
 
     /** Append a command if this node is the leader. Answered by {@code Accepted} or {@code Dropped}. */
     record Propose(long token, Bytes payload) implements RaftInput {}

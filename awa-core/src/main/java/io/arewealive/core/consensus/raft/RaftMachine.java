@@ -150,8 +150,8 @@ public final class RaftMachine {
             snapshotSaved(saved.meta());
         } else if (input instanceof RaftInput.Stopping) {
             replica.journal.flushFinally(replica.commit());
-        } else if (input instanceof RaftInput.DiskStalled disk) {
-            stalled(disk.stalled());
+        } else if (input instanceof RaftInput.Ineligible change) {
+            setIneligible(change.ineligible());
         } else if (input instanceof RaftInput.PersistFailed failed) {
             halt(failed.reason());
         } else {
@@ -340,13 +340,13 @@ public final class RaftMachine {
         election.restart();
     }
 
-    /** Handles a stalled disk. A leader transfers its leadership, because nothing would be applied here and its clients would have to wait. */
-    private void stalled(boolean stalled) {
-        election.setSuspended(stalled);
-        if (stalled && leadership.isPresent()) {
+    /** A leader that becomes ineligible transfers its leadership, so that its clients do not have to wait for an election. */
+    private void setIneligible(boolean ineligible) {
+        election.setSuspended(ineligible);
+        if (ineligible && leadership.isPresent()) {
             leadership.get().transferToMostCaughtUp();
             endLeadership(RaftEffect.Dropped.Reason.NOT_LEADER);
-        } else if (stalled) {
+        } else if (ineligible) {
             replica.role = replica.passiveRole();
         }
     }

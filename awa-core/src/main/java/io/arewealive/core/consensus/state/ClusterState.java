@@ -101,10 +101,10 @@ public final class ClusterState {
         return replicatedSettings;
     }
 
-    /** Returns a snapshot of the initial state of a new cluster. */
-    public static Bytes bootstrapSnapshot(UUID clusterId, Map<String, String> settings, long wallMillis) {
+    /** Returns a snapshot of the initial state of a new cluster, whose fencing tokens are greater than the floor. */
+    public static Bytes bootstrapSnapshot(UUID clusterId, Map<String, String> settings, long tokenFloor) {
         var state = new ClusterState(clusterId);
-        state.kv.startTokensAfter(FencingTokens.floorAt(wallMillis));
+        state.kv.startTokensAfter(tokenFloor);
         state.replicatedSettings = ReplicatedSettings.of(settings);
         return state.snapshot();
     }

@@ -171,12 +171,15 @@ public interface Command {
         public CommandResult apply(CommandContext context) {
             context.beginEpoch();
             String name = context.nameOf(survivor);
+            String cause = context.author().equals(OfflineLogSurvey.AUTOMATIC_RECOVERY)
+                    ? context.author()
+                    : "awa recover --force";
             return context.addEvent(
                     EventType.QUORUM,
                     Severity.CRITICAL,
                     "cluster",
-                    "epoch " + epoch + " begins: " + name
-                            + " continues without the former quorum (awa recover --force); what only the others had is lost",
+                    "epoch " + epoch + " begins: " + name + " continues without the former quorum (" + cause
+                            + "); what only the others had is lost",
                     Map.of("epoch", Long.toString(epoch), "survivor", name));
         }
     }

@@ -3,6 +3,8 @@ package io.arewealive.core.consensus.state;
 import io.arewealive.command.CommandId;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.WireException;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.nodetable.TableView;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
@@ -10,7 +12,9 @@ import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftCodec;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -20,6 +24,9 @@ import java.util.UUID;
  * acknowledgement may take effect.
  */
 public final class OfflineLogSurvey {
+
+    /** The author of a recovery that no operator has requested. */
+    static final String AUTOMATIC_RECOVERY = "awa.discovery";
 
     private final RecoveredState recovered;
     private final ClusterState state;
@@ -69,10 +76,38 @@ public final class OfflineLogSurvey {
      * @param id the id of that command
      */
     public InitialState recover(NodeId survivor, Epoch epoch, UUID id, long wallMillis) {
+        SnapshotMeta meta = applyRecovery(survivor, epoch, id, wallMillis, "operator:recover");
+        return new InitialState(meta, state.snapshot());
+    }
+
+    /**
+     * Returns the initial state of an epoch that was claimed in the discovery table: everything in this log, or an empty cluster.
+     *
+     * @param settings the cluster-wide settings of an empty cluster
+     * @param notice written to the key-value store of a cluster that continues with data
+     */
+    public InitialState form(
+            NodeId self, ClusterEntry cluster, Map<String, String> settings, KvWrite notice, long wallMillis) {
+        if (recovered.snapshot().index() == 0) {
+            return new InitialState(
+                    RecoveredState.forBootstrap(self).snapshot(),
+                    ClusterState.bootstrapSnapshot(cluster.clusterId(), settings, cluster.tokenFloor()));
+        }
+        SnapshotMeta meta =
+                applyRecovery(self, cluster.epoch(), cluster.epoch().origin(), wallMillis, AUTOMATIC_RECOVERY);
+        state.kv().startTokensAfter(cluster.tokenFloor());
+        state.kv()
+                .apply(
+                        notice,
+                        new WriteContext(AUTOMATIC_RECOVERY, wallMillis, Long.MAX_VALUE, change -> {}, lease -> {}));
+        return new InitialState(meta, state.snapshot());
+    }
+
+    private SnapshotMeta applyRecovery(NodeId survivor, Epoch epoch, UUID id, long wallMillis, String author) {
         SnapshotMeta meta = recovered.forNewEpoch(survivor);
         var recovery = new Command.Recovered(survivor, epoch.number());
-        Bytes command = new Envelope(new CommandId(id), wallMillis, "operator:recover", recovery).encode();
+        Bytes command = new Envelope(new CommandId(id), wallMillis, author, recovery).encode();
         state.apply(new Entry(meta.index(), meta.term(), Entry.Kind.COMMAND, command), meta.membership());
-        return new InitialState(meta, state.snapshot());
+        return meta;
     }
 }

@@ -2,6 +2,8 @@ package io.arewealive.core.consensus.step;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
@@ -77,6 +79,17 @@ public sealed interface Effect {
 
     /** Bootstraps this cluster on disk. Answered by {@link Input.Bootstrapped}. */
     record Bootstrap(UUID clusterId) implements Effect {}
+
+    /** Starts this epoch on disk, with everything in the current log and this node as the only voter. Answered by {@link Input.ClusterFormed}. */
+    record FormCluster(ClusterEntry cluster) implements Effect {}
+
+    /** Changes the discovery table in one transaction, then reads it. Answered by {@link Input.DiscoveryAnswered}, unless the database hangs. */
+    record QueryDiscovery(long request, List<RowChange> changes) implements Effect {
+        /** Copies the list. */
+        public QueryDiscovery {
+            changes = List.copyOf(changes);
+        }
+    }
 
     /**
      * Reads or writes the record of the tie-breaker. Answered by {@link Input.TieBreakerAnswered}; late, or not at all, if the tie-breaker hangs. At

@@ -9,6 +9,17 @@ public final class Freshness {
 
     private volatile long currentAtNanos;
     private volatile boolean ever;
+    private volatile OptionalLong leasesLostAtNanos = OptionalLong.empty();
+
+    /** Records that the cluster may continue without knowledge of the leases that were granted until this time. */
+    public void leasesLost(long nowNanos) {
+        leasesLostAtNanos = OptionalLong.of(nowNanos);
+    }
+
+    /** Returns whether the cluster may have forgotten a lease that was requested at this time. */
+    public boolean isLeaseLost(long requestedNanos) {
+        return leasesLostAtNanos.stream().anyMatch(lost -> lost - requestedNanos >= 0);
+    }
 
     /** Records that this node is up to date at this time. */
     public void current(long nowNanos) {

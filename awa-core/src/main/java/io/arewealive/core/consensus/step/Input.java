@@ -1,6 +1,8 @@
 package io.arewealive.core.consensus.step;
 
 import io.arewealive.command.CommandId;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
@@ -80,6 +82,15 @@ public sealed interface Input {
 
     /** This node has bootstrapped a cluster, which begins with the state that is now on its disk. */
     record Bootstrapped(UUID clusterId, RecoveredState recovered) implements Input {}
+
+    /** The epoch of {@link Effect.FormCluster} begins with the state that is now on disk. */
+    record ClusterFormed(ClusterEntry cluster, RecoveredState recovered) implements Input {}
+
+    /** The answer to {@link Effect.QueryDiscovery}. */
+    record DiscoveryAnswered(long request, DiscoveryAnswer answer) implements Input {}
+
+    /** The number of hosts to which an entry of {@code awa.join} resolves at present. */
+    record NameResolved(String address, int hosts) implements Input {}
 
     /** This node now uses the id that was reserved for it. */
     record NodeIdChanged(NodeId id) implements Input {}

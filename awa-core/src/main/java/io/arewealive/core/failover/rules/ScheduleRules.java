@@ -41,6 +41,7 @@ public final class ScheduleRules {
     private long lastNumber;
     private long deadline = Long.MAX_VALUE;
     private boolean isWaitingForOthers;
+    private Instant skippedUntil = Instant.MIN;
 
     private static final class Job {
         private final String name;
@@ -86,6 +87,11 @@ public final class ScheduleRules {
             job.localRun = before.localRun;
             job.lastLocalDue = before.lastLocalDue;
         }
+    }
+
+    /** Treats all due times up to this one as done, because the records of their runs may have been lost. */
+    public void skipUntil(Instant time) {
+        skippedUntil = time;
     }
 
     /** Removes a job from this node. */
@@ -224,7 +230,8 @@ public final class ScheduleRules {
     }
 
     private void claim(Job job, Optional<StoredRun> kept, ClusterSnapshot snapshot, long nowNanos, Instant wall) {
-        Instant last = kept.map(each -> lastDue(job, each.run())).orElse(job.since);
+        Instant recorded = kept.map(each -> lastDue(job, each.run())).orElse(job.since);
+        Instant last = recorded.isAfter(skippedUntil) ? recorded : skippedUntil;
         Optional<Instant> next = job.due.after(last);
         if (next.isEmpty()) {
             return;

@@ -4,6 +4,8 @@ import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.RaftEffect;
+import io.arewealive.core.consensus.raft.SnapshotMeta;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -110,12 +112,53 @@ public final class DataDirectory implements AutoCloseable {
      */
     public synchronized void beginEpoch(Epoch epoch) {
         try {
-            logDisk = path.isPresent() ? new RealDisk(logDirectory(path.get(), epoch)) : new MemoryDisk();
+            logDisk = logDiskOf(epoch);
         } catch (IOException e) {
-            throw new LogFailedException(
-                    disk.name() + ": a log for epoch " + epoch.number() + " cannot be created: " + e, e);
+            throw logNotCreated(epoch, e);
         }
         save(new IdentityFile(file.identity().withEpoch(epoch), false));
+    }
+
+    /**
+     * Like {@link #beginEpoch}, for the node that starts the epoch with this snapshot. After a crash, the node has either its former log or
+     * the complete new one.
+     */
+    public synchronized void formCluster(UUID clusterId, Epoch epoch, SnapshotMeta meta, Bytes state) {
+        try {
+            if (epoch.equals(file.identity().epoch())) { // the empty log of a new node is replaced
+                save(new IdentityFile(file.identity(), false));
+            }
+            Disk next = logDiskOf(epoch);
+            writeFirstSnapshot(next, meta, state);
+            save(new IdentityFile(file.identity().withCluster(clusterId).withEpoch(epoch), true));
+            logDisk = next;
+        } catch (IOException e) {
+            throw logNotCreated(epoch, e);
+        }
+    }
+
+    private Disk logDiskOf(Epoch epoch) throws IOException {
+        Disk next = path.isPresent() ? new RealDisk(logDirectory(path.get(), epoch)) : new MemoryDisk();
+        return emptied(next);
+    }
+
+    /** Deletes the files in the directory of a new log, which are left over from an attempt that did not complete. */
+    static Disk emptied(Disk log) throws IOException {
+        for (String name : log.list()) {
+            log.delete(name);
+        }
+        return log;
+    }
+
+    static void writeFirstSnapshot(Disk log, SnapshotMeta meta, Bytes state) throws IOException {
+        try (FileLog fresh = FileLog.open(log, LogOptions.standard(), () -> 0L)) {
+            fresh.installSnapshot(new RaftEffect.PersistSnapshot(0, meta, state, true));
+        }
+    }
+
+    private LogFailedException logNotCreated(Epoch epoch, IOException cause) {
+        return new LogFailedException(
+                disk.name() + ": a log for epoch " + epoch.number() + " cannot be created: " + cause, cause);
     }
 
     /** Adopts an id that was reserved for this node; durable when this returns. Only for a node that has never joined a cluster. */

@@ -4,13 +4,11 @@ import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.raft.Epoch;
-import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /**
  * The data directory of a stopped node that is to continue without a quorum (forced recovery).
@@ -87,22 +85,11 @@ public final class SurvivorDirectory implements AutoCloseable {
      */
     public void continueIn(Epoch epoch, SnapshotMeta meta, Bytes data) {
         try {
-            writeLog(DataDirectory.logDirectory(directory, epoch), meta, data);
+            Disk log = DataDirectory.emptied(new RealDisk(DataDirectory.logDirectory(directory, epoch)));
+            DataDirectory.writeFirstSnapshot(log, meta, data);
             new IdentityFile(identity().withEpoch(epoch), true).write(disk);
         } catch (IOException | RuntimeException e) {
             throw DataDirectory.refusal(directory.toString(), e);
-        }
-    }
-
-    /** Writes the log of the new epoch. Files that already exist are left over from an attempt that did not complete. */
-    private static void writeLog(Path log, SnapshotMeta meta, Bytes data) throws IOException {
-        try (Stream<Path> left = Files.list(log)) {
-            for (Path each : left.toList()) {
-                Files.delete(each);
-            }
-        }
-        try (FileLog fresh = FileLog.open(new RealDisk(log), LogOptions.standard(), () -> 0L)) {
-            fresh.installSnapshot(new RaftEffect.PersistSnapshot(0, meta, data, true));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.arewealive.core.storage.tiebreaker;
 
-import io.arewealive.core.base.values.LoginLimits;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
+import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.TableQuery;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class DatabaseTieBreaker implements TieBreaker {
 
-    private static final int QUERY_TIMEOUT_SECONDS = 2;
-
     private static final String CREATE_TABLE = "CREATE TABLE awa_witness (cluster_id VARCHAR(36) NOT NULL PRIMARY KEY,"
             + " place_mark NUMERIC(19) NOT NULL, record_number NUMERIC(18) NOT NULL, content VARCHAR(400) NOT NULL)";
     private static final String READ =
@@ -31,8 +29,7 @@ final class DatabaseTieBreaker implements TieBreaker {
 
     private final Connections connections;
     private final boolean keepsConnection;
-    private @Nullable Connection open;
-    private boolean isLimited;
+    private @Nullable LimitedConnection open;
 
     /** Opens connections. */
     interface Connections {
@@ -65,49 +62,54 @@ final class DatabaseTieBreaker implements TieBreaker {
 
     /** A task that uses a connection. */
     private interface Work<T> {
-        T with(Connection connection) throws SQLException;
+        T with(LimitedConnection connection) throws SQLException;
     }
 
     private <T> T with(Work<T> work) throws SQLException {
+        if (!keepsConnection) {
+            try (var borrowed = new LimitedConnection(connections.open())) {
+                return work.with(borrowed);
+            }
+        }
         boolean succeeded = false;
         try {
             T result = work.with(connection());
             succeeded = true;
             return result;
         } finally {
-            if (!succeeded || !keepsConnection) {
+            if (!succeeded) {
                 close();
             }
         }
     }
 
-    private Reading readOrMark(Connection connection, UUID clusterId) throws SQLException {
+    private Reading readOrMark(LimitedConnection connection, UUID clusterId) throws SQLException {
         Optional<Reading> found = find(connection, clusterId);
         if (found.isEmpty()) {
-            try (PreparedStatement insert = prepare(connection, INSERT)) {
+            try (PreparedStatement insert = connection.prepare(INSERT)) {
                 insert.setString(1, clusterId.toString());
                 insert.setLong(2, TieBreaker.newMark());
                 insert.executeUpdate();
             } catch (SQLException e) {
-                endTransaction(connection, false); // the other node may have inserted it
+                connection.endTransaction(false); // the other node may have inserted it
             }
-            endTransaction(connection, true);
+            connection.endTransaction(true);
             found = find(connection, clusterId);
         }
         return found.orElseThrow(() -> new SQLException("no row could be inserted into the table awa_witness"));
     }
 
-    private static Optional<Reading> find(Connection connection, UUID clusterId) throws SQLException {
+    private static Optional<Reading> find(LimitedConnection connection, UUID clusterId) throws SQLException {
         TableQuery<Optional<Reading>> query = () -> select(connection, clusterId);
-        return query.runOrCreate(connection, CREATE_TABLE);
+        return query.runOrCreate(connection.jdbc(), CREATE_TABLE);
     }
 
-    private static Optional<Reading> select(Connection connection, UUID clusterId) throws SQLException {
-        try (PreparedStatement select = prepare(connection, READ)) {
+    private static Optional<Reading> select(LimitedConnection connection, UUID clusterId) throws SQLException {
+        try (PreparedStatement select = connection.prepare(READ)) {
             select.setString(1, clusterId.toString());
             try (ResultSet rows = select.executeQuery()) {
                 Optional<Reading> found = rows.next() ? Optional.of(reading(rows)) : Optional.empty();
-                endTransaction(connection, true); // otherwise the next read would see the same data again
+                connection.endTransaction(true); // otherwise the next read would see the same data again
                 return found;
             }
         }
@@ -123,71 +125,33 @@ final class DatabaseTieBreaker implements TieBreaker {
     @Override
     public boolean write(UUID clusterId, TieBreakerRecord next) throws SQLException {
         return with(connection -> {
-            try (PreparedStatement update = prepare(connection, WRITE)) {
+            try (PreparedStatement update = connection.prepare(WRITE)) {
                 update.setLong(1, next.number());
                 update.setString(2, next.text());
                 update.setString(3, clusterId.toString());
                 update.setLong(4, next.number() - 1);
                 boolean isDone = update.executeUpdate() == 1;
-                endTransaction(connection, true);
+                connection.endTransaction(true);
                 return isDone;
             }
         });
     }
 
-    private static PreparedStatement prepare(Connection connection, String sql) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(sql);
-        statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
-        return statement;
-    }
-
-    /** Ends the transaction if the connection does not commit automatically, as those of a host application may not. */
-    private static void endTransaction(Connection connection, boolean commit) throws SQLException {
-        if (!connection.getAutoCommit()) {
-            if (commit) {
-                connection.commit();
-            } else {
-                connection.rollback();
-            }
-        }
-    }
-
-    private Connection connection() throws SQLException {
-        Connection connection = open;
+    private LimitedConnection connection() throws SQLException {
+        LimitedConnection connection = open;
         if (connection == null) {
-            connection = connections.open();
+            connection = new LimitedConnection(connections.open());
             open = connection;
-            isLimited = limitResponseTime(connection);
         }
         return connection;
     }
 
-    /** Sets a network timeout, unless the connection already has one. Returns false if it has one or the driver does not support it. */
-    private static boolean limitResponseTime(Connection connection) {
-        try {
-            if (connection.getNetworkTimeout() == 0) {
-                connection.setNetworkTimeout(Runnable::run, Math.toIntExact(LoginLimits.RESPONSE_TIMEOUT.toMillis()));
-                return true;
-            }
-        } catch (SQLException | AbstractMethodError e) {
-            // AbstractMethodError: the driver is older than the method
-        }
-        return false;
-    }
-
     @Override
     public void close() {
-        Connection connection = open;
+        LimitedConnection connection = open;
         open = null;
         if (connection != null) {
-            try (connection) {
-                if (isLimited && !keepsConnection) {
-                    connection.setNetworkTimeout(
-                            Runnable::run, 0); // the host application may use it for other purposes
-                }
-            } catch (SQLException e) {
-                // already closed
-            }
+            connection.discard();
         }
     }
 }

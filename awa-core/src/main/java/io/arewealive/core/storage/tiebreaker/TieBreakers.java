@@ -1,6 +1,7 @@
 package io.arewealive.core.storage.tiebreaker;
 
 import io.arewealive.core.base.values.LoginLimits;
+import io.arewealive.core.storage.discovery.DiscoveryTable;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -17,6 +18,11 @@ public final class TieBreakers {
     /** Returns a tie-breaker in a directory that both nodes mount. */
     public static TieBreaker in(Path directory) {
         return new DirectoryTieBreaker(directory);
+    }
+
+    /** Returns a tie-breaker in the table through which the nodes find each other. */
+    public static TieBreaker in(DiscoveryTable table) {
+        return new DiscoveryTieBreaker(table);
     }
 
     /** Returns a tie-breaker in a database of the host application. Connections are returned after each request. */

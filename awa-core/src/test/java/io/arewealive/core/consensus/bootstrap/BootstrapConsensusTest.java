@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes with empty disks that bootstrap a cluster from the same list. */
 @Tag("A4")
@@ -38,6 +40,31 @@ class BootstrapConsensusTest {
             assertTrue(simulation.allRunningNodesHaveJoined(), all);
         }
         assertTrue(formed > SEEDS / 10, "the faults must leave some time for the bootstrap: " + formed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2, 1", "2, 3, 1", "3, 3, 1", "3, 5, 1", "2, 6, 6"})
+    void expectedInstancesBootstrapExactlyOneClusterDespiteFaults(int expected, int running, int resolved) {
+        for (int seed = 0; seed < 50; seed++) {
+            var simulation = new BootstrapSimulation(seed, running, false).expecting(expected, resolved);
+            simulation.runWithFaults(Duration.ofSeconds(8));
+            simulation.endFaults();
+            simulation.startAll();
+            simulation.run(Duration.ofSeconds(15));
+
+            assertEquals(1, simulation.clusters().size(), "seed " + seed + "\n" + simulation.describe());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 3, 1, 2 of the 3 instances", "3, 6, 3, 3 of the 4 instances"})
+    void tooFewInstancesBehindOneNameWait(int expected, int resolved, int missing, String progress) {
+        var simulation = new BootstrapSimulation(1, resolved, false).expecting(expected, resolved);
+        simulation.startAllBut(missing);
+        simulation.run(Duration.ofSeconds(8));
+
+        assertEquals(Set.of(), simulation.clusters());
+        assertTrue(simulation.describe().contains(progress), simulation.describe());
     }
 
     @Test
@@ -76,7 +103,7 @@ class BootstrapConsensusTest {
         var other = new BootstrapMembers(List.of("a:7800", "b:7800"), BootstrapPromise.NONE);
 
         assertEquals(one.list(), other.list());
-        assertEquals(2, one.majority());
+        assertEquals(2, one.quorum(0));
         assertEquals(Optional.of(1), one.placeOf(Set.of("b:7800")));
         assertEquals(Optional.empty(), one.placeOf(Set.of("c:7800")));
     }

@@ -29,6 +29,8 @@ final class BootstrapSimulation {
 
     private static final long STEP = Duration.ofMillis(20).toNanos();
 
+    private static final String NAME = "orders.test:7800";
+
     private final Random random;
     private final boolean forgetful;
     private final Map<NodeId, Member> members = new LinkedHashMap<>();
@@ -37,6 +39,8 @@ final class BootstrapSimulation {
     private final List<String> places = new ArrayList<>();
     private final Set<UUID> clusters = new TreeSet<>();
     private final Set<NodeId> bootstrapNodes = new TreeSet<>();
+    private Optional<Integer> expected = Optional.empty();
+    private int minResolved;
     private long now = 1;
     private long lastNumber;
     private int lossPercent;
@@ -170,11 +174,29 @@ final class BootstrapSimulation {
             m.start++;
             if (m.cluster.isEmpty()) {
                 var consensus = new BootstrapConsensus(
-                        m.id, new BootstrapMembers(places, m.disk), new SplittableRandom(random.nextLong()), now);
+                        m.id,
+                        new BootstrapMembers(expected.isPresent() ? List.of(NAME) : places, expected, m.disk),
+                        new SplittableRandom(random.nextLong()),
+                        now);
                 m.consensus = Optional.of(consensus);
                 int start = m.start;
-                after(random.nextInt(100), () -> ifUp(m, start, () -> consensus.setOwnAddresses(Set.of(m.place))));
+                after(random.nextInt(100), () -> ifUp(m, start, () -> resolve(m, consensus)));
             }
+        }
+    }
+
+    /** Replaces the list by one DNS name, which resolves to this many hosts or more, differently for each node. */
+    BootstrapSimulation expecting(int count, int resolved) {
+        expected = Optional.of(count);
+        minResolved = resolved;
+        return this;
+    }
+
+    private void resolve(Member m, BootstrapConsensus consensus) {
+        if (expected.isPresent()) {
+            consensus.nameResolved(NAME, random.nextInt(minResolved, members.size() + 1));
+        } else {
+            consensus.setOwnAddresses(Set.of(m.place));
         }
     }
 

@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.machine;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
@@ -26,6 +27,7 @@ import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.consensus.step.TieBreakerAnswer;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
+import io.arewealive.core.failover.leadership.LastRecovery;
 import io.arewealive.core.storage.log.Disk;
 import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LogFailedException;
@@ -46,6 +48,7 @@ import io.arewealive.node.Votes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -126,6 +129,9 @@ final class LocalCluster {
     /** The tie-breaker that is configured on all nodes, if any. */
     Optional<SimTieBreaker> witness = Optional.empty();
 
+    /** The database through which all nodes find each other, if any. */
+    Optional<SimDatabase> database = Optional.empty();
+
     RaftTiming raft = RAFT;
     Supplier<Disk> disks = MemoryDisk::new;
 
@@ -157,7 +163,8 @@ final class LocalCluster {
                 bootstrapMembers.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new BootstrapMembers(bootstrapMembers, host.promise)),
-                host.first);
+                host.first,
+                database.map(SimDatabase::setup));
     }
 
     /** A host with a disk, which keeps its content when the process ends. */
@@ -356,7 +363,7 @@ final class LocalCluster {
                         "/data",
                         "loopback",
                         host.starts,
-                        List.of("127.0.0.1:7801"),
+                        database.isPresent() ? List.of() : List.of("127.0.0.1:7801"),
                         arrival(host),
                         Map.of(),
                         snapshots,
@@ -614,7 +621,8 @@ final class LocalCluster {
                 || effect instanceof Effect.SaveSnapshot
                 || effect instanceof Effect.SendSnapshotChunk
                 || effect instanceof Effect.TrimLog
-                || effect instanceof Effect.NewEpoch;
+                || effect instanceof Effect.NewEpoch
+                || effect instanceof Effect.FormCluster;
         if (syncNanos == 0 || !needsDisk) {
             executeNow(host, effect);
         } else {
@@ -710,6 +718,10 @@ final class LocalCluster {
             post(host.id, new Input.EpochBegun(begun.epoch()));
         } else if (effect instanceof Effect.QueryTieBreaker query) {
             queryTieBreaker(host, witness.orElseThrow(), query);
+        } else if (effect instanceof Effect.QueryDiscovery query) {
+            database.orElseThrow().request(host, query);
+        } else if (effect instanceof Effect.FormCluster form) {
+            formCluster(host, form.cluster());
         } else if (effect instanceof Effect.JoinedCluster joined) {
             host.clusterId = Optional.of(joined.clusterId());
         } else if (effect instanceof Effect.MarkOutdated) {
@@ -809,6 +821,24 @@ final class LocalCluster {
         } catch (LogStalledException e) {
             post(host.id, new Input.SnapshotFailed(String.valueOf(e.getMessage())));
         }
+    }
+
+    private void formCluster(Host host, ClusterEntry cluster) {
+        host.log.ifPresent(LocalCluster::close);
+        var initial = OfflineLogSurvey.of(cluster.clusterId(), open(host).recovered())
+                .form(
+                        host.id,
+                        cluster,
+                        Map.of(),
+                        LastRecovery.write(Instant.EPOCH),
+                        now(host).wallMillis());
+        host.setAside.add(host.disk);
+        host.disk = disks.get();
+        open(host).installSnapshot(new RaftEffect.PersistSnapshot(0, initial.meta(), initial.data(), true));
+        host.log = Optional.of(open(host));
+        host.epoch = cluster.epoch();
+        host.clusterId = Optional.of(cluster.clusterId());
+        post(host.id, new Input.ClusterFormed(cluster, host.log.get().recovered()));
     }
 
     private void bootstrap(Host host, UUID clusterId) {

@@ -103,7 +103,7 @@ class DiskFailureTest {
         var leader = new OneMachine(0, voter(0, 1, 2)).becomeLeader(1);
         leader.receiveAndWrite(1, new RaftMessage.AppendReply(2, 1, 2));
 
-        var stalled = leader.step(new RaftInput.DiskStalled(true));
+        var stalled = leader.step(new RaftInput.Ineligible(true));
 
         assertEquals(1, OneMachine.sent(stalled, RaftMessage.TimeoutNow.class).size());
         assertEquals(RaftRole.FOLLOWER, leader.view().role());
@@ -113,7 +113,7 @@ class DiskFailureTest {
         leader.receive(1, new RaftMessage.TimeoutNow(2));
         assertEquals(RaftRole.FOLLOWER, leader.view().role());
 
-        leader.step(new RaftInput.DiskStalled(false));
+        leader.step(new RaftInput.Ineligible(false));
         leader.timeOut();
 
         assertEquals(RaftRole.PRE_CANDIDATE, leader.view().role());
@@ -123,7 +123,7 @@ class DiskFailureTest {
     void followerWithStalledDiskAcknowledgesEntriesLater() {
         var follower = new OneMachine(0, voter(0, 1, 2));
         follower.receiveAndWrite(1, new RaftMessage.Append(2, 1, 1, 1, 1, List.of()));
-        follower.step(new RaftInput.DiskStalled(true));
+        follower.step(new RaftInput.Ineligible(true));
 
         var silent = follower.receive(1, new RaftMessage.Append(2, 2, 1, 1, 1, List.of(OneMachine.command(2, 2))));
         assertEquals(
@@ -133,7 +133,7 @@ class DiskFailureTest {
                         .toList());
         assertTrue(follower.view().quorum(), "it still receives messages from its leader");
 
-        follower.step(new RaftInput.DiskStalled(false));
+        follower.step(new RaftInput.Ineligible(false));
         var written = OneMachine.sent(follower.completeWrites(), RaftMessage.AppendReply.class);
         assertEquals(2, written.get(written.size() - 1).matched());
     }

@@ -36,7 +36,8 @@ class FencingTokensTest {
 
     @Test
     void newClusterCountsFromItsStartTime() {
-        var state = ClusterState.restore(ClusterState.bootstrapSnapshot(new UUID(1, 1), Map.of(), NOW));
+        var state = ClusterState.restore(
+                ClusterState.bootstrapSnapshot(new UUID(1, 1), Map.of(), FencingTokens.floorAt(NOW)));
 
         assertEquals(FencingTokens.floorAt(NOW), state.kv().totals().lastLease());
     }

@@ -50,6 +50,18 @@ class ScheduleRulesTest {
         assertEquals(runsToday, runs);
     }
 
+    @ParameterizedTest
+    @CsvSource({"25, true", "26, false", "27, false"})
+    void runThatWasDueBeforeARecoveryIsNotMadeUp(int recoveryHour, boolean runs) {
+        rules.enter("report", "daily", daily(2), true, hour(0));
+
+        rules.skipUntil(hour(recoveryHour));
+
+        assertEquals(
+                runs,
+                !rules.decide(snapshotAfterRun("daily", hour(2)), 0, hour(28)).isEmpty());
+    }
+
     @Test
     void reportsNodesWithDifferentSchedules() {
         rules.enter("report", "new", daily(4), true, hour(1));

@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.tiebreaker;
 
+import io.arewealive.core.storage.discovery.DiscoveryTable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -42,6 +43,19 @@ class HsqldbTieBreakerTest {
             source.setUrl(url);
             source.setUser("SA");
             return TieBreakers.in(source);
+        }
+    }
+
+    @Nested
+    class InTheDiscoveryTable extends TieBreakerContract {
+        private final String url = "jdbc:hsqldb:mem:" + UUID.randomUUID();
+
+        @Override
+        TieBreaker open() {
+            var source = new JDBCDataSource();
+            source.setUrl(url);
+            source.setUser("SA");
+            return TieBreakers.in(new DiscoveryTable(source, "orders"));
         }
     }
 

@@ -1,0 +1,107 @@
+package io.arewealive.core.consensus.discovery;
+
+import io.arewealive.core.base.values.Units;
+import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.node.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a node without a quorum may form the cluster: for the first time, or again in a new epoch. If several nodes may, a
+ * conditional write of the {@link ClusterEntry} selects one.
+ *
+ * @param recover whether a cluster may continue without the data of its lost quorum
+ * @param hasJoinAddresses whether a cluster that has never registered may exist at configured addresses
+ */
+public record FormationRules(boolean recover, boolean hasJoinAddresses) {
+    /** Why a node does not form the cluster now, and what an operator can do. */
+    public record Obstacle(String reason, String remedy) {}
+
+    /**
+     * Returns why this node must wait; empty if it may form the cluster.
+     *
+     * @param voters the voters according to the log of this node
+     */
+    public Optional<Obstacle> obstacle(DiscoveryView view, InstanceEntry own, Membership voters) {
+        List<InstanceEntry> others = view.instances()
+                .filter(entry -> entry.hasData() && !entry.node().equals(own.node()))
+                .toList();
+        List<InstanceEntry> running =
+                others.stream().filter(entry -> view.isRenewed(entry.node())).toList();
+        String timeout = Units.format(view.timeout());
+        String unreachable = addresses(running.stream().filter(entry -> !view.isHeard(entry.node())));
+        if (!unreachable.isEmpty()) {
+            return waitBecause(
+                    "the instances at " + unreachable + " are registered in the database, but do not answer",
+                    "if they have stopped, wait " + timeout
+                            + "; otherwise check the network, and that all instances have the same keys");
+        }
+        if (view.hearsUnregisteredNode()) {
+            return waitBecause(
+                    "a node of the cluster has sent messages, but is not registered in the database",
+                    "if it has stopped, wait " + timeout + "; otherwise check that it reaches the same database");
+        }
+        boolean mayExist = view.cluster().isPresent() || hasJoinAddresses || !others.isEmpty();
+        if ((mayExist && view.wasClusterActive()) || (isCurrent(view, own) && hasRunningQuorum(view, voters))) {
+            return waitBecause("the cluster may still have a quorum", "wait " + timeout + " (awa.discovery.timeout)");
+        }
+        String permanent = addresses(others.stream()
+                .filter(entry -> entry.permanent() && isMember(view, entry) && view.isGone(entry.node())));
+        if (!recover && !permanent.isEmpty()) {
+            return needsConsent(
+                    "the permanent nodes at " + permanent + " have the data of the cluster, and are not running");
+        }
+        if (!recover && (isMember(view, own) || running.stream().anyMatch(entry -> isMember(view, entry)))) {
+            return needsConsent("the quorum is lost: too many instances have stopped at the same time");
+        }
+        String ahead =
+                addresses(running.stream().filter(entry -> entry.progress().isAheadOf(own.progress())));
+        return ahead.isEmpty()
+                ? Optional.empty()
+                : waitBecause(
+                        "the instances at " + ahead + " have newer data, and one of them forms the cluster",
+                        "see their status");
+    }
+
+    private static boolean isCurrent(DiscoveryView view, InstanceEntry entry) {
+        return view.cluster()
+                .filter(cluster -> cluster.epoch().number() > entry.progress().epoch())
+                .isEmpty();
+    }
+
+    private static boolean isMember(DiscoveryView view, InstanceEntry entry) {
+        return entry.progress().member() && isCurrent(view, entry);
+    }
+
+    private static boolean hasRunningQuorum(DiscoveryView view, Membership membership) {
+        return isMajorityRunning(view, membership.voters())
+                && (!membership.isJoint() || isMajorityRunning(view, membership.outgoing()));
+    }
+
+    private static boolean isMajorityRunning(DiscoveryView view, Set<NodeId> voters) {
+        return view.instances()
+                        .filter(entry -> voters.contains(entry.node())
+                                && entry.progress().member()
+                                && view.isRenewed(entry.node()))
+                        .count()
+                > voters.size() / 2;
+    }
+
+    private static String addresses(Stream<InstanceEntry> entries) {
+        return entries.map(InstanceEntry::address).sorted().collect(Collectors.joining(", "));
+    }
+
+    private static Optional<Obstacle> needsConsent(String reason) {
+        return waitBecause(
+                reason,
+                "start them with their data directories; if those are lost, restart the remaining instances with"
+                        + " awa.discovery.recover=true, which gives up the writes that only the lost ones had");
+    }
+
+    private static Optional<Obstacle> waitBecause(String reason, String remedy) {
+        return Optional.of(new Obstacle(reason, remedy));
+    }
+}

@@ -1,0 +1,79 @@
+package io.arewealive.core.consensus.discovery;
+
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.Comparator;
+
+/**
+ * The entry of a node. The node rewrites it several times within its timeout, to show that it is running.
+ *
+ * @param address {@code host:port}
+ * @param permanent whether the node is expected to return with its data after a stop
+ * @param timeout how long the entry must be unchanged before the node may count as gone
+ * @param quorum whether the node is in contact with a quorum
+ */
+public record InstanceEntry(
+        NodeId node, String address, boolean permanent, Duration timeout, boolean quorum, Progress progress) {
+    private static final String KEY_PREFIX = "node/";
+
+    /**
+     * The data that a node has. The node with the greatest progress starts the next epoch.
+     *
+     * @param epoch the number of the epoch of its log
+     * @param member whether the node has caught up in that epoch and has not left since
+     */
+    public record Progress(long epoch, boolean member, long commit, long lastIndex) {
+        /** The progress of a node without data. */
+        public static final Progress NONE = new Progress(0, false, 0, 0);
+
+        private static final Comparator<Progress> ORDER = Comparator.comparingLong(Progress::epoch)
+                .thenComparing(Progress::member)
+                .thenComparingLong(Progress::commit)
+                .thenComparingLong(Progress::lastIndex);
+
+        boolean isAheadOf(Progress other) {
+            return ORDER.compare(this, other) > 0;
+        }
+    }
+
+    /** Returns the key of a node's row. */
+    public static String keyOf(NodeId node) {
+        return KEY_PREFIX + node.value();
+    }
+
+    /** Returns whether the node has any data of the cluster. */
+    public boolean hasData() {
+        return !progress.equals(Progress.NONE);
+    }
+
+    /** Encodes the entry. */
+    public String content() {
+        return DiscoveryRow.contentOf(
+                address,
+                permanent,
+                timeout.toMillis(),
+                quorum,
+                progress.epoch(),
+                progress.member(),
+                progress.commit(),
+                progress.lastIndex());
+    }
+
+    static boolean isStoredIn(DiscoveryRow row) {
+        return row.key().startsWith(KEY_PREFIX);
+    }
+
+    static InstanceEntry of(DiscoveryRow row) {
+        return row.decode(values -> new InstanceEntry(
+                NodeId.parse(row.key().substring(KEY_PREFIX.length())),
+                values.next(),
+                Boolean.parseBoolean(values.next()),
+                Duration.ofMillis(Integer.parseInt(values.next())),
+                Boolean.parseBoolean(values.next()),
+                new Progress(
+                        Long.parseLong(values.next()),
+                        Boolean.parseBoolean(values.next()),
+                        Long.parseLong(values.next()),
+                        Long.parseLong(values.next()))));
+    }
+}

@@ -1,0 +1,74 @@
+package io.arewealive.core.runtime;
+
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
+import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.discovery.RowChange;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.storage.discovery.DiscoveryTable;
+import io.arewealive.node.NodeId;
+import io.arewealive.show.FailureText;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+
+/** Reads and writes the discovery table on the thread {@code awa-discovery}. */
+public final class DiscoveryCaller implements AutoCloseable {
+    private static final AsyncLogger LOG = AsyncLogger.of(DiscoveryCaller.class);
+    private static final Duration DEREGISTER_TIMEOUT = Duration.ofMillis(500);
+
+    private final BlockingCalls<DiscoveryTable> calls;
+    private final Mailbox mailbox;
+    private final UnaryOperator<String> masking;
+
+    /** @param masking removes secrets from a message */
+    public DiscoveryCaller(
+            Threads threads, DiscoveryTable table, Mailbox mailbox, UnaryOperator<String> masking, LongSupplier nanos) {
+        this.calls = new BlockingCalls<>(
+                threads.factory("awa-discovery-" + threads.node()), () -> table, unused -> {}, nanos);
+        this.mailbox = mailbox;
+        this.masking = masking;
+    }
+
+    /** Makes a request in the background and sends its result to the mailbox. */
+    public void ask(Effect.QueryDiscovery query) {
+        calls.submit(table -> new Input.DiscoveryAnswered(query.request(), answer(table, query)), mailbox::result);
+    }
+
+    private DiscoveryAnswer answer(DiscoveryTable table, Effect.QueryDiscovery query) {
+        try {
+            return table.change(query.changes());
+        } catch (SQLException | RuntimeException e) {
+            return new DiscoveryAnswer.Failed(masking.apply(FailureText.of(e)));
+        }
+    }
+
+    /** Deletes the entry of a node that has left, if the database answers quickly. Otherwise the Raft leader deletes it later. */
+    public void deregister(NodeId node) throws InterruptedException {
+        var deleted = new LinkedBlockingQueue<Boolean>(1);
+        calls.submit(table -> delete(table, node), deleted::add);
+        if (!Boolean.TRUE.equals(deleted.poll(DEREGISTER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))) {
+            LOG.debug("id={} remains in the table awa_discovery", node);
+        }
+    }
+
+    private static boolean delete(DiscoveryTable table, NodeId node) {
+        try {
+            return table.change(table.find(InstanceEntry.keyOf(node)).map(RowChange::delete).stream()
+                            .toList())
+                    .applied();
+        } catch (SQLException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+    }
+}

@@ -1,0 +1,39 @@
+package io.arewealive.core.security;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Base64;
+
+/**
+ * The keys of a cluster as text, for a store other than a file.
+ *
+ * @param keystore a PKCS12 file in Base64
+ */
+public record PortableKeys(String password, String keystore) {
+    /**
+     * Creates new keys.
+     *
+     * @param directory for temporary files
+     * @throws InitException if this Java installation has no keytool, or the directory cannot be written
+     */
+    public static PortableKeys create(Path directory, String cluster) {
+        String password = NewCluster.password(new SecureRandom());
+        return new PortableKeys(
+                password,
+                Base64.getEncoder()
+                        .encodeToString(KeyMaker.ofThisJava()
+                                .make(directory, cluster, password)
+                                .bytes()));
+    }
+
+    /** Writes the keystore to a file that only this user can read. */
+    public void writeTo(Path file) throws IOException {
+        PrivateFile.write(file, Base64.getDecoder().decode(keystore), PrivateFile.OWNER);
+    }
+
+    @Override
+    public String toString() {
+        return "PortableKeys";
+    }
+}

@@ -1,0 +1,98 @@
+package io.arewealive.core.storage.database;
+
+import io.arewealive.core.base.values.LoginLimits;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.OptionalInt;
+
+/** A connection whose requests have time limits. Closing it restores its settings, because it may belong to a pool of the host application. */
+public final class LimitedConnection implements AutoCloseable {
+    private static final int QUERY_TIMEOUT_SECONDS = 2;
+
+    private final Connection connection;
+    private final boolean restoresTimeout;
+    private boolean restoresAutoCommit;
+
+    /** The query timeout of the application. H2 keeps it for the whole connection, not for one statement. */
+    private OptionalInt queryTimeout = OptionalInt.empty();
+
+    public LimitedConnection(Connection connection) {
+        this.connection = connection;
+        this.restoresTimeout = limitResponseTime(connection);
+    }
+
+    /** Sets a network timeout, unless the connection already has one. Returns false if it has one or the driver does not support it. */
+    private static boolean limitResponseTime(Connection connection) {
+        try {
+            if (connection.getNetworkTimeout() == 0) {
+                connection.setNetworkTimeout(Runnable::run, Math.toIntExact(LoginLimits.RESPONSE_TIMEOUT.toMillis()));
+                return true;
+            }
+        } catch (SQLException | AbstractMethodError e) {
+            // AbstractMethodError: the driver is older than the method
+        }
+        return false;
+    }
+
+    public Connection jdbc() {
+        return connection;
+    }
+
+    /** Prepares a statement with a time limit. */
+    public PreparedStatement prepare(String sql) throws SQLException {
+        PreparedStatement statement = connection.prepareStatement(sql);
+        if (queryTimeout.isEmpty()) {
+            queryTimeout = OptionalInt.of(statement.getQueryTimeout());
+        }
+        statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
+        return statement;
+    }
+
+    /** Turns automatic commits off until this object is closed. */
+    public void beginTransaction() throws SQLException {
+        restoresAutoCommit |= connection.getAutoCommit();
+        connection.setAutoCommit(false);
+    }
+
+    /** Ends the transaction, unless the connection commits automatically. */
+    public void endTransaction(boolean commit) throws SQLException {
+        if (!connection.getAutoCommit()) {
+            if (commit) {
+                connection.commit();
+            } else {
+                connection.rollback();
+            }
+        }
+    }
+
+    /** Closes a connection that belongs to no pool. It sends no request, so another thread may still be waiting for one. */
+    public void discard() {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            // already closed
+        }
+    }
+
+    /** Rolls back what is not committed, restores the settings, and closes the connection. */
+    @Override
+    public void close() {
+        try (connection;
+                Statement statement = connection.createStatement()) {
+            endTransaction(false);
+            if (restoresAutoCommit) {
+                connection.setAutoCommit(true);
+            }
+            if (queryTimeout.isPresent()) {
+                statement.setQueryTimeout(queryTimeout.getAsInt());
+            }
+            if (restoresTimeout) {
+                connection.setNetworkTimeout(Runnable::run, 0);
+            }
+        } catch (SQLException e) {
+            // the connection is broken
+        }
+    }
+}

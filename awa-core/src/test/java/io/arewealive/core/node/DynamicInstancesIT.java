@@ -1,0 +1,185 @@
+package io.arewealive.core.node;
+
+import static io.arewealive.core.node.TestCluster.awaiting;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.Awa;
+import io.arewealive.AwaBuilder;
+import io.arewealive.config.ConfigException;
+import io.arewealive.kv.KvValue;
+import io.arewealive.node.Node;
+import io.arewealive.node.NodeId;
+import io.arewealive.proof.Ports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hsqldb.jdbc.JDBCDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Instances that find each other without a list of addresses, started with the public builder. */
+class DynamicInstancesIT {
+    private final List<Awa> started = new ArrayList<>();
+    private final JDBCDataSource database = new JDBCDataSource();
+
+    @TempDir
+    private Path home;
+
+    DynamicInstancesIT() {
+        database.setUrl("jdbc:hsqldb:mem:" + UUID.randomUUID());
+        database.setUser("SA");
+    }
+
+    @AfterEach
+    void closeAll() {
+        started.forEach(Awa::close);
+    }
+
+    private AwaBuilder instance(String name) {
+        return Awa.builder()
+                .cluster("orders")
+                .name(name)
+                .host("127.0.0.1")
+                .data(home.resolve(name))
+                .set("awa.store", "none");
+    }
+
+    private AwaBuilder withDatabase(String name) {
+        return instance(name).port(0).database(database).set("awa.discovery.timeout", "6s");
+    }
+
+    private Awa start(AwaBuilder builder) {
+        Awa awa = builder.start();
+        started.add(awa);
+        return awa;
+    }
+
+    private static void awaitVoters(Awa... nodes) {
+        for (Awa awa : nodes) {
+            awaiting()
+                    .untilAsserted(() -> assertTrue(
+                            awa.status().synced() && awa.status().voters().size() == nodes.length,
+                            awa.status()::toString));
+        }
+    }
+
+    private List<String> query(String sql) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Connection connection = database.getConnection();
+                ResultSet rows = connection.createStatement().executeQuery(sql)) {
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+        }
+        return values;
+    }
+
+    @Test
+    void oneTableProvidesAddressesKeysAndTieBreaker() throws SQLException {
+        Awa one = start(withDatabase("one").keysInDatabase());
+        Awa two = start(Awa.builder()
+                .cluster("orders")
+                .name("two")
+                .host("127.0.0.1")
+                .port(0)
+                .inMemory()
+                .database(database)
+                .keysInDatabase());
+
+        awaitVoters(one, two);
+
+        assertEquals("tls", two.status().security());
+        closeAll();
+        assertEquals(
+                List.of("AWA_DISCOVERY"),
+                query("SELECT table_name FROM information_schema.tables WHERE table_schema = 'PUBLIC'"));
+        assertFalse(Files.exists(home.resolve("one/cluster-keys.p12")));
+    }
+
+    @Test
+    void instanceThatHasLeftContinuesWithItsDataWhenNoOtherReturns() {
+        Awa one = start(withDatabase("one"));
+        Awa two = start(withDatabase("two"));
+        awaitVoters(one, two);
+        one.keyValue().set("key", KvValue.of("value")).orElseThrow();
+        one.close();
+        awaitVoters(two);
+        long token = two.keyValue().grant(Duration.ofMinutes(1)).orElseThrow().lease();
+        two.close();
+
+        Awa again = start(withDatabase("one"));
+
+        awaitVoters(again);
+        assertTrue(again.keyValue().grant(Duration.ofMinutes(1)).orElseThrow().lease() > token);
+        awaitVoters(again, start(withDatabase("two")));
+        assertTrue(again.keyValue().unset("key").isDone());
+    }
+
+    @Test
+    void instancesTakeThePortsOfTheirBootstrapList() {
+        String[] list = Ports.free(3).stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new);
+
+        Awa[] nodes = Stream.of("a", "b", "c")
+                .map(name -> start(instance(name).bootstrap(list)))
+                .toArray(Awa[]::new);
+
+        awaitVoters(nodes);
+        assertEquals(
+                List.of(list),
+                nodes[0].nodes().list().stream().map(Node::address).toList());
+    }
+
+    @Test
+    void expectedInstancesFormOneCluster() {
+        String address = "127.0.0.1:" + Ports.free();
+        Awa first = start(instance("a").join(address).expectedInstances(3));
+        Awa second = start(instance("b").port(0).join(address).expectedInstances(3));
+        awaiting().until(() -> first.status().problems().toString().contains("2 of the 3 instances"));
+
+        awaitVoters(first, second, start(instance("c").port(0).join(address).expectedInstances(3)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, awa.discovery, database, builder.database(dataSource)",
+        "false, awa.discovery.recover, true, requires a database",
+        "false, awa.discovery.keys, database, requires a database",
+        "false, awa.expected-instances, 3, requires awa.join",
+        "true, awa.first, true, remove awa.first",
+        "true, awa.expected-instances, 3, the database decides",
+        "true, awa.store, datasource, builder.store(dataSource)"
+    })
+    void refusesContradictorySettings(boolean hasDatabase, String key, String value, String message) {
+        AwaBuilder builder = (hasDatabase ? withDatabase("a") : instance("a")).set(key, value);
+
+        String refusal =
+                assertThrows(ConfigException.class, () -> start(builder)).getMessage();
+
+        assertTrue(refusal.contains(message), refusal);
+    }
+
+    @Test
+    void messagesNameJavaCalls() {
+        Awa awa = start(withDatabase("one"));
+        awaitVoters(awa);
+        awa.nodes().add("absent", "127.0.0.1", Ports.free()).orElseThrow();
+
+        String refusal = awa.nodes().delete(NodeId.random(), false).message();
+
+        assertTrue(refusal.contains("nodes().list()"), refusal);
+        awaiting().until(() -> awa.status().problems().toString().contains("nodes().delete(…)"));
+    }
+}

@@ -1,0 +1,146 @@
+package io.arewealive.core.storage.discovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
+import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.RowChange;
+import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests of the discovery table in every database. */
+abstract class DiscoveryTableContract {
+    private final String cluster = UUID.randomUUID().toString();
+
+    /** Returns the database for a user; {@code awa} is its administrator. */
+    abstract DataSource database(String user) throws SQLException;
+
+    /** Returns the statement that creates the user {@code app}. */
+    abstract String createUser();
+
+    private DiscoveryTable table() throws SQLException {
+        return new DiscoveryTable(database("awa"), cluster);
+    }
+
+    private void execute(String... statements) throws SQLException {
+        try (Connection connection = database("awa").getConnection();
+                Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    private static RowChange put(String key, long expected, long revision) {
+        return RowChange.put(expected, new DiscoveryRow(key, revision, "content"));
+    }
+
+    @Test
+    void makesAllChangesOrNone() throws SQLException {
+        DiscoveryTable table = table();
+        DiscoveryRow row = table.findOrInsert("b", () -> "first");
+
+        for (RowChange conflict : List.of(
+                put("b", 0, 5), put("b", 2, 5), put("c", 1, 5), RowChange.delete(new DiscoveryRow("b", 2, "")))) {
+            assertEquals(
+                    new DiscoveryAnswer.Listed(false, List.of(row)), table.change(List.of(put("a", 0, 1), conflict)));
+        }
+        assertEquals(
+                new DiscoveryAnswer.Listed(true, List.of(new DiscoveryRow("a", 1L << 59, "content"))),
+                table.change(List.of(put("a", 0, 1L << 59), RowChange.delete(row))));
+        assertEquals(List.of(), new DiscoveryTable(database("awa"), "other").list());
+    }
+
+    @Test
+    void oneOfSeveralConcurrentClaimsSucceeds() throws Exception {
+        execute("DROP TABLE IF EXISTS awa_discovery");
+        DiscoveryTable table = table();
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        try {
+            for (int round = 0; round < 6; round++) {
+                RowChange claim = put("cluster", round, round + 1L);
+                var start = new java.util.concurrent.CyclicBarrier(4);
+                Callable<Boolean> node = () -> {
+                    table.list();
+                    start.await(1, TimeUnit.MINUTES);
+                    return table.change(List.of(claim, put("a/" + UUID.randomUUID(), 0, 1)))
+                            .applied();
+                };
+                int winners = 0;
+                for (Future<Boolean> applied : threads.invokeAll(Collections.nCopies(4, node))) {
+                    winners += applied.get() ? 1 : 0;
+                }
+                assertEquals(1, winners);
+                assertEquals(round + 2, table.list().size());
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void userWithoutDdlRightsNeedsOnlyTheDocumentedSql() throws Exception {
+        String page = Files.readString(Path.of("../docs/discovery.md"));
+        String[] sql = page.split("```sql", -1)[1].split(";\\s*```", -1)[0].split(";", -1);
+        execute("DROP TABLE IF EXISTS awa_discovery", createUser());
+        var table = new DiscoveryTable(database("app"), cluster);
+        assertThrows(SQLException.class, table::list);
+
+        execute(sql);
+
+        DiscoveryRow row = table.findOrInsert("a", () -> "first");
+        assertTrue(table.change(List.of(RowChange.delete(row), put("b", 0, 1))).applied());
+        assertTrue(table.change(List.of(put("b", 1, 2))).applied());
+        assertEquals(DiscoveryTable.CREATE_TABLE.replace(" ", ""), sql[0].replaceAll("\\s", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void returnsPooledConnectionsAsTheyWere(boolean autoCommit) throws SQLException {
+        try (Connection connection = database("awa").getConnection()) {
+            connection.setAutoCommit(autoCommit);
+            Connection pooled = proxy(
+                    Connection.class,
+                    (self, method, arguments) ->
+                            method.getName().equals("close") ? null : method.invoke(connection, arguments));
+            table().list();
+
+            DiscoveryRow row = new DiscoveryTable(proxy(DataSource.class, (self, method, arguments) -> pooled), cluster)
+                    .findOrInsert("a", () -> "first");
+
+            assertEquals(List.of(row), table().list());
+            assertEquals(autoCommit, connection.getAutoCommit());
+            assertEquals(0, connection.getNetworkTimeout());
+            assertEquals(0, connection.createStatement().getQueryTimeout());
+        }
+    }
+
+    private static <T> T proxy(Class<T> type, java.lang.reflect.InvocationHandler handler) {
+        return type.cast(java.lang.reflect.Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+                    try {
+                        return handler.invoke(self, method, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
+    }
+}

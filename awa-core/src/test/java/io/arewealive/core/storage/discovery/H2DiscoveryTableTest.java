@@ -1,0 +1,22 @@
+package io.arewealive.core.storage.discovery;
+
+import java.sql.SQLException;
+import java.util.UUID;
+import javax.sql.DataSource;
+
+class H2DiscoveryTableTest extends DiscoveryTableContract {
+    private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
+
+    @Override
+    DataSource database(String user) throws SQLException {
+        var source = new org.h2.jdbcx.JdbcDataSource();
+        source.setUrl(user.equals("awa") ? url + ";DB_CLOSE_DELAY=-1" : url);
+        source.setUser(user);
+        return source;
+    }
+
+    @Override
+    String createUser() {
+        return "CREATE USER app PASSWORD ''";
+    }
+}

@@ -1,0 +1,25 @@
+package io.arewealive.core.storage.discovery;
+
+import io.arewealive.proof.MySql;
+import io.arewealive.proof.StartedDatabase;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.mariadb.jdbc.MariaDbDataSource;
+
+@Tag("long")
+class MariaDbDiscoveryTableIT extends DiscoveryTableContract {
+    @RegisterExtension
+    static final StartedDatabase<MySql> DATABASE = new StartedDatabase<>(MySql::mariaDb);
+
+    @Override
+    DataSource database(String user) throws SQLException {
+        return new MariaDbDataSource(DATABASE.server().url() + "?user=" + user);
+    }
+
+    @Override
+    String createUser() {
+        return "CREATE USER app";
+    }
+}

@@ -1,0 +1,26 @@
+package io.arewealive.core.storage.discovery;
+
+import io.arewealive.proof.Postgres;
+import io.arewealive.proof.StartedDatabase;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.postgresql.ds.PGSimpleDataSource;
+
+class PostgresDiscoveryTableIT extends DiscoveryTableContract {
+    @RegisterExtension
+    static final StartedDatabase<Postgres> DATABASE = new StartedDatabase<>(Postgres::start);
+
+    @Override
+    DataSource database(String user) throws SQLException {
+        var source = new PGSimpleDataSource();
+        source.setUrl(DATABASE.server().url());
+        source.setUser(user);
+        return source;
+    }
+
+    @Override
+    String createUser() {
+        return "CREATE USER app; REVOKE CREATE ON SCHEMA public FROM PUBLIC";
+    }
+}
