@@ -12,6 +12,17 @@ public interface ClusterLock extends AutoCloseable {
     boolean isHeld();
 
     /**
+     * Postpones the expiry of the lock. The fencing token stays the same, and a lock is never shortened. Waits up to 5 s for the cluster.
+     *
+     * @param atMost when the lock expires, counted from now; 1 s to 24 h. On this node it counts as held for 10 % less
+     * @return false if the lock is no longer held, or if the cluster did not confirm the extension; {@link #isHeld} then reports whether
+     *     the previous time still applies
+     */
+    default boolean extend(Duration atMost) {
+        return false;
+    }
+
+    /**
      * Releases the lock after this time, so that nodes with different clocks do not repeat the same work. Returns immediately. A time below
      * 1 s releases the lock at once.
      */

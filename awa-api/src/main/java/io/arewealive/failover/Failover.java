@@ -97,14 +97,23 @@ public interface Failover {
      * @throws Exception the exception of the task
      */
     default boolean tryRun(String name, Duration atMost, LeaderTask task) throws Exception {
-        Optional<ClusterLock> lock = tryLock(name, atMost);
-        if (lock.isEmpty()) {
-            return false;
+        return attemptRun(name, atMost, task) instanceof LockAttempt.Acquired;
+    }
+
+    /**
+     * As {@link #tryRun}, with a result that states why the task was not run.
+     *
+     * @return {@link LockAttempt.Acquired} if the task was run; its lock is already released
+     * @throws Exception the exception of the task
+     */
+    default LockAttempt attemptRun(String name, Duration atMost, LeaderTask task) throws Exception {
+        LockAttempt attempt = attemptLock(name, atMost);
+        if (attempt instanceof LockAttempt.Acquired acquired) {
+            try (ClusterLock held = acquired.lock()) {
+                task.run(held.token());
+            }
         }
-        try (ClusterLock held = lock.get()) {
-            task.run(held.token());
-        }
-        return true;
+        return attempt;
     }
 
     /**
@@ -112,7 +121,26 @@ public interface Failover {
      *
      * @param atMost when the lock expires; 1 s to 24 h. On this node it counts as held for 10 % less, to allow for clock drift
      * @return empty if another caller holds the lock, or if the cluster could not decide, for example without a quorum; a warning in the
-     *     log then gives the reason
+     *     log then gives the reason. {@link #attemptLock} distinguishes the two
      */
     Optional<ClusterLock> tryLock(String name, Duration atMost);
+
+    /** As {@link #tryLock}, with a result that distinguishes a lock that is held elsewhere from a cluster that could not decide. */
+    default LockAttempt attemptLock(String name, Duration atMost) {
+        return tryLock(name, atMost).<LockAttempt>map(LockAttempt.Acquired::new).orElseGet(LockAttempt.LockedElsewhere::new);
+    }
+
+    /**
+     * Acquires a cluster-wide lock, and waits while it is held elsewhere or there is no quorum. Waiting callers are served in no particular
+     * order. Locks are not reentrant.
+     *
+     * @param atMost when the lock expires, counted from its acquisition; see {@link #tryLock}
+     * @param timeout how long to wait; the last attempt may take up to 5 s longer
+     * @return the result of the last attempt
+     * @throws InterruptedException if the thread was interrupted while waiting; it does not hold the lock then
+     * @throws IllegalStateException if this node is closed
+     */
+    default LockAttempt awaitLock(String name, Duration atMost, Duration timeout) throws InterruptedException {
+        return Polling.until(() -> attemptLock(name, atMost), LockAttempt.Acquired.class::isInstance, timeout);
+    }
 }

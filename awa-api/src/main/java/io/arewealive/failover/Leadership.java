@@ -1,5 +1,6 @@
 package io.arewealive.failover;
 
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
@@ -22,6 +23,16 @@ public interface Leadership extends AutoCloseable {
 
     /** Returns the fencing token if this node is the leader now. It is greater than that of every previous leader. */
     OptionalLong token();
+
+    /**
+     * Waits until this node is the leader.
+     *
+     * @return false if that did not happen within the timeout, or if this candidacy is closed
+     * @throws InterruptedException if the thread was interrupted while waiting
+     */
+    default boolean awaitLeadership(Duration timeout) throws InterruptedException {
+        return Polling.until(this::isLeader, Boolean::booleanValue, timeout);
+    }
 
     /** Adds a listener. It is notified of the current state and then of every change. */
     void addListener(LeadershipListener listener);

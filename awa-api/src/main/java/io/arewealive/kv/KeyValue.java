@@ -36,6 +36,16 @@ public interface KeyValue extends Repeatable {
     Reading<Optional<KvEntry>> get(String key, Consistency consistency, Duration timeout);
 
     /**
+     * Returns the current value of a key as text, with a linearizable read; see {@link KvValue#text}.
+     *
+     * @return empty if the key does not exist
+     * @throws ReadException if there is no quorum or no leader
+     */
+    default Optional<String> getText(String key) {
+        return get(key).orElseThrow().map(entry -> entry.value().text());
+    }
+
+    /**
      * Lists the children of a directory.
      *
      * @param directory a path like a key, or empty for the root
@@ -52,6 +62,11 @@ public interface KeyValue extends Repeatable {
     /** Sets a key unconditionally. */
     default Outcome set(String key, KvValue value) {
         return write(newCommandId(), new KvWrite.Set(key, value, 0), DEFAULT_TIMEOUT);
+    }
+
+    /** Sets a key unconditionally to the UTF-8 encoding of a text. */
+    default Outcome setText(String key, String text) {
+        return set(key, KvValue.of(text));
     }
 
     /** Sets a key if comparing its current value with the operand yields true. */
@@ -100,6 +115,11 @@ public interface KeyValue extends Repeatable {
 
     /** Notifies a listener of all changes after {@code revision} of keys with this prefix, until the watch or this node is closed. */
     KvWatch watch(String prefix, long revision, KvListener listener);
+
+    /** As {@link #watch(String, long, KvListener)}, for the changes after the current revision of this node's copy. */
+    default KvWatch watch(String prefix, KvListener listener) {
+        return watch(prefix, stats().revision(), listener);
+    }
 
     /** Returns the active leases as known to this node, at most {@link #MOST}. */
     List<KvLease> leases();

@@ -11,6 +11,21 @@ import java.util.Optional;
 public sealed interface Reading<T> {
 
     /**
+     * Returns the value, for callers that depend on the read.
+     *
+     * @throws ReadException if the read failed; a missing key is not a failure
+     */
+    default T orElseThrow() {
+        if (this instanceof NoQuorum<T> failure) {
+            throw new ReadException("no quorum, nothing was read: " + failure.message());
+        }
+        if (this instanceof NoLeader<T> failure) {
+            throw new ReadException("no leader yet, try again: " + failure.message());
+        }
+        return ((Found<T>) this).value();
+    }
+
+    /**
      * A successful read.
      *
      * @param value the value

@@ -1,0 +1,14 @@
+package io.arewealive.kv;
+
+import java.io.Serial;
+
+/** Thrown when a read that the caller depends on found no quorum or no leader. It is safe to retry the read. */
+public final class ReadException extends RuntimeException {
+
+    @Serial
+    private static final long serialVersionUID = 1;
+
+    ReadException(String message) {
+        super(message);
+    }
+}
