@@ -127,7 +127,9 @@ public interface Failover {
 
     /** As {@link #tryLock}, with a result that distinguishes a lock that is held elsewhere from a cluster that could not decide. */
     default LockAttempt attemptLock(String name, Duration atMost) {
-        return tryLock(name, atMost).<LockAttempt>map(LockAttempt.Acquired::new).orElseGet(LockAttempt.LockedElsewhere::new);
+        return tryLock(name, atMost)
+                .<LockAttempt>map(LockAttempt.Acquired::new)
+                .orElseGet(LockAttempt.LockedElsewhere::new);
     }
 
     /**

@@ -1,10 +1,8 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.command.Outcome;
-import io.arewealive.command.Refusal;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
@@ -12,9 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** A lock: a key that is bound to a lease which is never renewed. */
+/**
+ * A lock: a key that is bound to a lease. An extension binds the key to a new lease; the fencing token remains the number of the first one.
+ * After a write with an unknown outcome, the key may stay until its lease expires.
+ */
 final class HeldLock implements ClusterLock {
 
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
@@ -23,76 +25,100 @@ final class HeldLock implements ClusterLock {
     private static final int TENTHS = 10;
 
     private final ControllerContext context;
-    private final String key;
-    private final KvValue value;
-    private final long lease;
-    private final long untilNanos;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final String name;
+    private final KvValue holder;
 
-    private HeldLock(ControllerContext context, String key, KvValue value, long lease, long untilNanos) {
+    /** Set once the lock is closed. */
+    private final AtomicReference<@Nullable Duration> releaseDelay = new AtomicReference<>();
+
+    private volatile long token;
+    private volatile Lease lease = new Lease(0, 0, 0);
+
+    /** The current lease, the revision at which the key was bound to it, and until when this node relies on it. */
+    private record Lease(long number, long revision, long untilNanos) {}
+
+    HeldLock(ControllerContext context, String name, KvValue holder) {
         this.context = context;
-        this.key = key;
-        this.value = value;
-        this.lease = lease;
-        this.untilNanos = untilNanos;
+        this.name = name;
+        this.holder = holder;
     }
 
-    /** Acquires it, if no node holds it; see {@link io.arewealive.failover.Failover#tryLock}. */
-    static Optional<ClusterLock> acquire(ControllerContext context, String name, Duration atMost) {
-        var grant = new KvWrite.Grant(atMost);
-        String key = LeadershipRecords.LOCKS.key(name);
-        var status = context.snapshot().get().status();
-        KvValue value = LeadershipRecords.LOCKS.write(new LockHolder(
-                status.viewerId(), status.viewer(), context.wall().get()));
-        long until = context.nanos().getAsLong() + atMost.toNanos() / TENTHS * (TENTHS - 1);
-        var outcome = new CompletableFuture<Outcome>();
-        context.store()
-                .submit(
-                        new Command.Write(new KvWrite.All(
-                                List.of(grant, new KvWrite.SetAtRevision(key, 0, value, KvWrite.NEW_LEASE)))),
-                        WRITE_TIMEOUT,
-                        outcome::complete);
-        Outcome ended = outcome.join();
-        if (ended instanceof Outcome.Done done) {
-            return Optional.of(new HeldLock(context, key, value, done.lease(), until));
-        }
-        if (!ended.isRefused(Refusal.NO_MATCH)) { // held by another node
-            LOG.warn("node={} lock {} not acquired: {}", status.viewer(), name, ended.explain());
-        }
-        return Optional.empty(); // a lock whose outcome is unknown expires with its lease
+    /** Creates the key if it does not exist. The lock may be used only after this has succeeded. */
+    Outcome acquire(Duration atMost) {
+        Outcome outcome = bind(new KvWrite.All(List.of(new KvWrite.Grant(atMost), setAt(0))), untilNanos(atMost));
+        token = lease.number();
+        return outcome;
     }
 
     @Override
     public long token() {
-        return lease;
+        return token;
     }
 
     @Override
     public boolean isHeld() {
-        return !closed.get() && context.nanos().getAsLong() - untilNanos < 0;
+        return releaseDelay.get() == null && context.nanos().getAsLong() - lease.untilNanos() < 0;
+    }
+
+    @Override
+    public synchronized boolean extend(Duration atMost) {
+        KvWrite replacement = replaceLease(atMost);
+        long untilNanos = untilNanos(atMost);
+        // A shorter lease with an unknown outcome could end while this node relies on the previous one.
+        if (!isHeld() || untilNanos - lease.untilNanos() <= 0) {
+            return isHeld();
+        }
+        Outcome outcome = bind(replacement, untilNanos);
+        if (!outcome.isDone()) {
+            String node = context.snapshot().get().status().viewer();
+            LOG.warn("node={} lock {} not extended: {}", node, name, outcome.explain());
+            return false;
+        }
+        // A concurrent close may have used the previous lease.
+        Optional.ofNullable(releaseDelay.get()).ifPresent(this::release);
+        return isHeld();
     }
 
     @Override
     public void closeAfter(Duration time) {
-        if (time.compareTo(KvWrite.SHORTEST_LEASE) < 0) {
-            close();
-        } else if (!closed.getAndSet(true)) {
-            submit(new KvWrite.All(List.of(
-                    new KvWrite.Grant(time),
-                    new KvWrite.Set(key, value, KvWrite.NEW_LEASE),
-                    new KvWrite.Revoke(lease))));
+        if (releaseDelay.compareAndSet(null, time)) {
+            release(time);
         }
     }
 
     @Override
     public void close() {
-        if (!closed.getAndSet(true)) {
-            submit(new KvWrite.Revoke(lease));
-        }
+        closeAfter(Duration.ZERO);
     }
 
-    /** Should it fail, the lease ends by itself. */
-    private void submit(KvWrite write) {
+    /** If the write fails, the lease ends by itself. */
+    private void release(Duration delay) {
+        KvWrite write =
+                delay.compareTo(KvWrite.SHORTEST_LEASE) < 0 ? new KvWrite.Revoke(lease.number()) : replaceLease(delay);
         context.store().submit(new Command.Write(write), WRITE_TIMEOUT, outcome -> {});
+    }
+
+    private KvWrite replaceLease(Duration time) {
+        Lease current = lease;
+        return new KvWrite.All(
+                List.of(new KvWrite.Grant(time), setAt(current.revision()), new KvWrite.Revoke(current.number())));
+    }
+
+    private KvWrite setAt(long revision) {
+        return new KvWrite.SetAtRevision(LeadershipRecords.LOCKS.key(name), revision, holder, KvWrite.NEW_LEASE);
+    }
+
+    private long untilNanos(Duration atMost) {
+        return context.nanos().getAsLong() + atMost.toNanos() / TENTHS * (TENTHS - 1);
+    }
+
+    private Outcome bind(KvWrite write, long untilNanos) {
+        var reply = new CompletableFuture<Outcome>();
+        context.store().submit(new Command.Write(write), WRITE_TIMEOUT, reply::complete);
+        Outcome outcome = reply.join();
+        if (outcome instanceof Outcome.Done done) {
+            lease = new Lease(done.lease(), done.number(), untilNanos);
+        }
+        return outcome;
     }
 }

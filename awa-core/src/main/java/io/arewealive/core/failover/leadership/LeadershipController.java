@@ -22,6 +22,7 @@ import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipListener;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
 import io.arewealive.kv.KvKeys;
@@ -325,8 +326,19 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
     @Override
     public Optional<ClusterLock> tryLock(String name, Duration atMost) {
+        return attemptLock(name, atMost).acquired();
+    }
+
+    @Override
+    public LockAttempt attemptLock(String name, Duration atMost) {
         begin(name);
-        return HeldLock.acquire(context, name, atMost);
+        return new LockRequest(context, name, atMost).attempt();
+    }
+
+    @Override
+    public LockAttempt awaitLock(String name, Duration atMost, Duration timeout) throws InterruptedException {
+        begin(name);
+        return new LockRequest(context, name, atMost).await(timeout, this::begin);
     }
 
     private void begin(String name) {

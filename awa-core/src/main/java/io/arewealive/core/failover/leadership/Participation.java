@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -72,6 +73,19 @@ public final class Participation implements Leadership {
                 : OptionalLong.empty();
     }
 
+    @Override
+    public synchronized boolean awaitLeadership(Duration timeout) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+        while (!isLeader()) {
+            long remainingNanos = deadlineNanos - System.nanoTime();
+            if (closed || remainingNanos <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, remainingNanos);
+        }
+        return true;
+    }
+
     /** Returns for how long this node is certain to lead. */
     Duration left() {
         LocalTenure now = held;
@@ -80,12 +94,15 @@ public final class Participation implements Leadership {
 
     /** Called by the controller: this node leads until the given time. */
     void acquired(long token, long untilNanos, LeaderRecord now) {
+        LocalTenure previous = held;
         held = new LocalTenure(token, untilNanos);
         synchronized (this) {
             if (currentToken != token) {
                 currentToken = token;
                 holder = Optional.of(now);
                 notifyAll();
+            } else if (nanos.getAsLong() - previous.untilNanos() >= 0) {
+                notifyAll(); // a caller may have begun to wait just before this late renewal
             }
         }
     }

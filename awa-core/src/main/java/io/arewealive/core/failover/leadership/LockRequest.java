@@ -1,0 +1,66 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
+import io.arewealive.failover.LockAttempt;
+import io.arewealive.kv.KvValue;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** Acquires a lock, at once or by waiting for it. Logs at most one warning for each call. */
+record LockRequest(ControllerContext context, String name, Duration atMost) {
+
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
+
+    LockAttempt attempt() {
+        return logged(write());
+    }
+
+    /**
+     * Waits for the lock. It polls the local copy of the records, so that waiting callers add nothing to the replicated log.
+     *
+     * @param requireOpen throws if the node is closed
+     */
+    LockAttempt await(Duration timeout, Runnable requireOpen) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+        LockAttempt attempt = write();
+        while (attempt.acquired().isEmpty() && deadlineNanos - System.nanoTime() > 0) {
+            do {
+                TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL_NANOS);
+                requireOpen.run();
+            } while (!appearsAvailable() && deadlineNanos - System.nanoTime() > 0);
+            attempt = write();
+        }
+        return logged(attempt);
+    }
+
+    private boolean appearsAvailable() {
+        return context.snapshot().get().status().quorum()
+                && context.records().snapshot().revision(LeadershipRecords.LOCKS, name) == 0;
+    }
+
+    private LockAttempt write() {
+        var status = context.snapshot().get().status();
+        KvValue holder = LeadershipRecords.LOCKS.write(new LockHolder(
+                status.viewerId(), status.viewer(), context.wall().get()));
+        var lock = new HeldLock(context, name, holder);
+        Outcome outcome = lock.acquire(atMost);
+        if (outcome.isDone()) {
+            return new LockAttempt.Acquired(lock);
+        }
+        return outcome.isRefused(Refusal.NO_MATCH)
+                ? new LockAttempt.LockedElsewhere()
+                : new LockAttempt.Unavailable(outcome.explain());
+    }
+
+    private LockAttempt logged(LockAttempt attempt) {
+        if (attempt instanceof LockAttempt.Unavailable unavailable) {
+            String node = context.snapshot().get().status().viewer();
+            LOG.warn("node={} lock {} not acquired: {}", node, name, unavailable.message());
+        }
+        return attempt;
+    }
+}
