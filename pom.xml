@@ -26,6 +26,7 @@
     <module>awa-jmx</module>
     <module>awa-snmp</module>
     <module>awa-standalone</module>
+    <module>integrations</module>
     <module>samples</module>
   </modules>
 

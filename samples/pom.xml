@@ -24,7 +24,6 @@
   <modules>
     <module>embedded-service</module>
     <module>spring-boot-service</module>
-    <module>shedlock</module>
     <module>drivers</module>
   </modules>
 

@@ -1,16 +1,22 @@
-package io.arewealive.samples.shedlock;
+package io.arewealive.shedlock;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.failover.ClusterLock;
+import io.arewealive.proof.Ports;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.test.support.AbstractLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** Runs ShedLock's integration tests for lock providers. */
 class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
@@ -24,7 +30,7 @@ class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
         awa = Awa.builder()
                 .cluster("locks")
                 .name("web-1")
-                .set("awa.bind", "127.31.0.1")
+                .port(Ports.free())
                 .set("awa.data", "memory")
                 .first()
                 .start();
@@ -54,6 +60,25 @@ class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
     @Override
     public void shouldTimeout() throws InterruptedException {
         doTestTimeout(MIN_LOCK_TIME);
+    }
+
+    @Test
+    void extendsLockUntilItIsUnlocked() {
+        Duration extension = Duration.ofHours(7);
+        var configuration = new LockConfiguration(Instant.now(), "extended", Duration.ofMinutes(5), Duration.ZERO);
+
+        SimpleLock extended = getLockProvider()
+                .lock(configuration)
+                .orElseThrow()
+                .extend(extension, Duration.ZERO)
+                .orElseThrow();
+
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> awa.keyValue().leases().stream()
+                        .anyMatch(lease -> lease.timeToLive().equals(extension)));
+        assertLocked("extended");
+        extended.unlock();
+        assertUnlocked("extended");
     }
 
     private static boolean isFree(String name) {

@@ -6,17 +6,17 @@
 
   <parent>
     <groupId>io.arewealive</groupId>
-    <artifactId>samples</artifactId>
+    <artifactId>awa-integrations</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>shedlock</artifactId>
+  <artifactId>awa-shedlock</artifactId>
 
-  <name>AWA Sample: ShedLock</name>
+  <name>AWA ShedLock</name>
   <description>A ShedLock lock provider that uses the locks of an AWA cluster.</description>
 
   <properties>
-    <awa.module>io.arewealive.samples.shedlock</awa.module>
+    <awa.module>io.arewealive.shedlock</awa.module>
   </properties>
 
   <dependencies>
@@ -45,4 +45,25 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Shared test classes. With -Dmaven.test.skip they are neither built nor needed. -->
+      <id>proof</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.arewealive</groupId>
+          <artifactId>awa-api</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

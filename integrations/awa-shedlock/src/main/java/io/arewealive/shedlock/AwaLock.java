@@ -1,0 +1,44 @@
+package io.arewealive.shedlock;
+
+import io.arewealive.failover.ClusterLock;
+import io.arewealive.kv.KvWrite;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+
+/** Adapts a held lock to ShedLock, whose times may be shorter than the shortest lease. */
+final class AwaLock extends AbstractSimpleLock {
+
+    private final ClusterLock lock;
+
+    AwaLock(ClusterLock lock, LockConfiguration configuration) {
+        super(configuration);
+        this.lock = lock;
+    }
+
+    static Duration leaseTime(LockConfiguration configuration) {
+        Duration atMost = configuration.getLockAtMostFor();
+        return atMost.compareTo(KvWrite.SHORTEST_LEASE) < 0 ? KvWrite.SHORTEST_LEASE : atMost;
+    }
+
+    @Override
+    protected Optional<SimpleLock> doExtend(LockConfiguration extended) {
+        return lock.extend(leaseTime(extended)) ? Optional.of(new AwaLock(lock, extended)) : Optional.empty();
+    }
+
+    @Override
+    protected void doUnlock() {
+        Duration remaining = Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil());
+        if (remaining.compareTo(Duration.ZERO) <= 0 || remaining.compareTo(KvWrite.SHORTEST_LEASE) >= 0) {
+            lock.closeAfter(remaining);
+        } else {
+            CompletableFuture.delayedExecutor(remaining.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(lock::close);
+        }
+    }
+}

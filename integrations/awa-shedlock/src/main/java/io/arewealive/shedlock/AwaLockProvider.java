@@ -1,0 +1,24 @@
+package io.arewealive.shedlock;
+
+import io.arewealive.failover.Failover;
+import java.util.Optional;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+
+/**
+ * Provides ShedLock with the locks of the AWA cluster that the service belongs to. Thread-safe.
+ *
+ * <p>Names follow the rules of {@link Failover}. A {@code lockAtMostFor} below 1 s counts as 1 s; more than 24 h causes an
+ * {@link IllegalArgumentException}. Without a quorum no lock is granted, and a warning is logged.
+ *
+ * @param failover the result of {@code awa.failover()}
+ */
+public record AwaLockProvider(Failover failover) implements ExtensibleLockProvider {
+
+    @Override
+    public Optional<SimpleLock> lock(LockConfiguration configuration) {
+        return failover.tryLock(configuration.getName(), AwaLock.leaseTime(configuration))
+                .map(lock -> new AwaLock(lock, configuration));
+    }
+}
