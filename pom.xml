@@ -51,6 +51,9 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jspecify.version>1.0.1</jspecify.version>
     <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-boot-4.version>4.0.10</spring-boot-4.version>
+    <micrometer.version>1.15.12</micrometer.version>
+    <jackson-annotations.version>2.21</jackson-annotations.version>
     <shedlock.version>7.10.1</shedlock.version>
     <!-- ShedLock's tests of a provider; those of 7.10 are not in Maven Central. -->
     <shedlock-tests.version>6.6.1</shedlock-tests.version>
@@ -111,6 +114,11 @@
       <dependency>
         <groupId>io.arewealive</groupId>
         <artifactId>awa-snmp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.arewealive</groupId>
+        <artifactId>awa-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -199,6 +207,32 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter</artifactId>
         <version>${spring-boot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-actuator</artifactId>
+        <version>${spring-boot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-health</artifactId>
+        <version>${spring-boot-4.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-annotations</artifactId>
+        <version>${jackson-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>net.javacrumbs.shedlock</groupId>
@@ -519,6 +553,11 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.8.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>

@@ -17,6 +17,8 @@
   <description>Connects AWA to frameworks and build tools.</description>
 
   <modules>
+    <module>awa-bom</module>
     <module>awa-shedlock</module>
+    <module>awa-spring-boot-starter</module>
   </modules>
 </project>

@@ -1,0 +1,63 @@
+package io.arewealive.spring;
+
+import io.arewealive.Awa;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Adds health and metrics if the application has their libraries. Spring Boot 3 and 4 have the health API in different packages. */
+@Configuration(proxyBeanMethods = false)
+class ActuatorConfiguration {
+
+    private static final String HEALTH_ENABLED =
+            "${management.health.awa.enabled:${management.health.defaults.enabled:true}}";
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+    @ConditionalOnExpression(HEALTH_ENABLED)
+    static class Boot3Health {
+
+        @Bean
+        @ConditionalOnMissingBean(name = "awaHealthIndicator")
+        org.springframework.boot.actuate.health.HealthIndicator awaHealthIndicator(Awa awa) {
+            return () -> {
+                NodeHealth health = NodeHealth.of(awa);
+                return org.springframework.boot.actuate.health.Health.status(health.status())
+                        .withDetails(health.details())
+                        .build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+    @ConditionalOnExpression(HEALTH_ENABLED)
+    static class Boot4Health {
+
+        @Bean
+        @ConditionalOnMissingBean(name = "awaHealthIndicator")
+        org.springframework.boot.health.contributor.HealthIndicator awaHealthIndicator(Awa awa) {
+            return () -> {
+                NodeHealth health = NodeHealth.of(awa);
+                return org.springframework.boot.health.contributor.Health.status(health.status())
+                        .withDetails(health.details())
+                        .build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class Metrics {
+
+        @Bean
+        MeterBinder awaMetrics(ObjectProvider<Awa> awa) {
+            return new AwaMetrics(SingletonSupplier.of(awa::getObject));
+        }
+    }
+}

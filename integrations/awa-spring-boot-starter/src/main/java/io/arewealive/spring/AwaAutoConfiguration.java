@@ -1,0 +1,54 @@
+package io.arewealive.spring;
+
+import io.arewealive.Awa;
+import io.arewealive.AwaBuilder;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * Starts a node from the {@code awa.*} properties, unless the application defines its own {@link Awa} bean, and enables
+ * {@link LeaderOnly}, {@link WhileLeader} and {@link ClusterScheduled}.
+ */
+@AutoConfiguration
+@Import(ActuatorConfiguration.class)
+public final class AwaAutoConfiguration {
+
+    private static final String NODE_BEAN = "awa";
+
+    AwaAutoConfiguration() {}
+
+    @Bean(NODE_BEAN)
+    @ConditionalOnMissingBean
+    @DependsOnDatabaseInitialization
+    Awa awa(
+            ConfigurableEnvironment environment,
+            ConfigurableListableBeanFactory beans,
+            ObjectProvider<DataSource> dataSources,
+            ObjectProvider<AwaBuilderCustomizer> customizers) {
+        // Tasks may use a DataSource that the node does not. Spring closes dependent beans first.
+        for (String dataSource : beans.getBeanNamesForType(DataSource.class, false, false)) {
+            beans.registerDependentBean(dataSource, NODE_BEAN);
+        }
+        AwaBuilder builder = new NodeSetup(environment, dataSources).builder();
+        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        return builder.start();
+    }
+
+    @Bean
+    TaskLifecycle awaTaskLifecycle(
+            Awa awa, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
+        return new TaskLifecycle(awa, beans, environment);
+    }
+
+    @Bean
+    static LeaderOnlyPostProcessor awaLeaderOnlyPostProcessor(ObjectProvider<TaskLifecycle> lifecycle) {
+        return new LeaderOnlyPostProcessor(lifecycle);
+    }
+}

@@ -1,0 +1,41 @@
+package io.arewealive.spring;
+
+import io.arewealive.StartException;
+import io.arewealive.config.ConfigException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
+
+/** Replaces the stack trace of a node that cannot start by the reason and the properties to change. */
+final class AwaFailureAnalyzer implements FailureAnalyzer {
+
+    @Override
+    public @Nullable FailureAnalysis analyze(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConfigException) {
+                return new FailureAnalysis(
+                        "The configuration of AWA is invalid:\n\n" + cause.getMessage(),
+                        "Correct these properties.",
+                        cause);
+            }
+            if (cause instanceof StartException start) {
+                return new FailureAnalysis("AWA cannot start: " + start.getMessage(), action(start.reason()), start);
+            }
+        }
+        return null;
+    }
+
+    private static String action(StartException.Reason reason) {
+        return switch (reason) {
+            case NO_START_GIVEN ->
+                "Define one DataSource that all instances share, or list the instances in awa.join."
+                        + " For a single instance, set awa.first=true.";
+            case PORT_IN_USE -> "Set awa.node.port to a free port.";
+            case IN_USE -> "Give each instance on this host its own awa.node.name and data directory.";
+            case DATA_NOT_WRITABLE -> "Set awa.data to a directory that the application may write.";
+            case NOT_ALLOWED -> "Check awa.security.keystore and awa.security.keystore-password.";
+            case INCOMPLETE -> "Check the dependencies of the application; all AWA artifacts need the same version.";
+            default -> "Resolve this problem, and start the application again.";
+        };
+    }
+}

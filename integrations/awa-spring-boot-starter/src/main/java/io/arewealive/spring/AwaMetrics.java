@@ -1,0 +1,65 @@
+package io.arewealive.spring;
+
+import io.arewealive.Awa;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Severity;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * Publishes the status of the node as gauges.
+ *
+ * @param awa looked up late, because the {@code DataSource} of the node may itself depend on the registry
+ */
+record AwaMetrics(Supplier<Awa> awa) implements MeterBinder {
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        gauge("awa.quorum", "1 if this node has a quorum, otherwise 0", status -> status.quorum() ? 1 : 0)
+                .register(registry);
+        gauge("awa.voters", "Nodes that vote", status -> status.voters().size()).register(registry);
+        gauge("awa.leaderships.held", "Leaderships that this node holds", AwaMetrics::heldLeaderships)
+                .register(registry);
+        gauge("awa.jobs.failed", "Jobs whose last run failed or has an unknown outcome", AwaMetrics::failedJobs)
+                .register(registry);
+        for (NodeState state : NodeState.values()) {
+            gauge("awa.nodes", "Nodes as observed by this node", status -> nodes(status, state))
+                    .tag("state", state.word())
+                    .register(registry);
+        }
+        for (Severity severity : Severity.values()) {
+            gauge("awa.problems", "Problems in the status of this node", status -> problems(status, severity))
+                    .tag("severity", severity.word())
+                    .register(registry);
+        }
+    }
+
+    private Gauge.Builder<?> gauge(String name, String description, ToLongFunction<ClusterStatus> value) {
+        return Gauge.builder(name, () -> value.applyAsLong(awa.get().status())).description(description);
+    }
+
+    private static long heldLeaderships(ClusterStatus status) {
+        return status.leaderships().stream()
+                .filter(each -> each.leader().equals(Optional.of(status.viewer())))
+                .count();
+    }
+
+    private static long failedJobs(ClusterStatus status) {
+        return status.schedules().stream().filter(job -> !job.isWell()).count();
+    }
+
+    private static long nodes(ClusterStatus status, NodeState state) {
+        return status.nodes().stream().filter(node -> node.state() == state).count();
+    }
+
+    private static long problems(ClusterStatus status, Severity severity) {
+        return status.problems().stream()
+                .filter(problem -> problem.severity() == severity)
+                .count();
+    }
+}

@@ -1,0 +1,49 @@
+package io.arewealive.spring;
+
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Optional;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/** Intercepts {@link LeaderOnly} methods ahead of other advice, so that a skipped call opens no transaction. */
+@SuppressWarnings("serial") // never serialized
+final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
+        implements SmartInitializingSingleton {
+
+    private final ObjectProvider<TaskLifecycle> lifecycleBean;
+    private volatile Optional<TaskLifecycle> lifecycle = Optional.empty();
+
+    LeaderOnlyPostProcessor(ObjectProvider<TaskLifecycle> lifecycleBean) {
+        this.lifecycleBean = lifecycleBean;
+        MethodInterceptor interceptor = this::intercept;
+        advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, LeaderOnly.class, true), interceptor);
+        setBeforeExistingAdvisors(true);
+        setProxyTargetClass(true);
+    }
+
+    /** An earlier lookup would create the node and the {@code DataSource} before other post-processors exist. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        lifecycle = Optional.of(lifecycleBean.getObject());
+    }
+
+    private @Nullable Object intercept(MethodInvocation invocation) throws Throwable {
+        Optional<ActiveTasks> tasks = lifecycle.flatMap(TaskLifecycle::active);
+        if (tasks.isPresent()) {
+            Class<?> type = AopUtils.getTargetClass(Objects.requireNonNull(invocation.getThis()));
+            Method method = AopUtils.getMostSpecificMethod(invocation.getMethod(), type);
+            LeaderOnly annotation = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
+            tasks.get().proceedIfLeader(Objects.requireNonNull(annotation), invocation);
+        }
+        return null;
+    }
+}

@@ -1,0 +1,39 @@
+package io.arewealive.spring;
+
+import io.arewealive.Awa;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Problem;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The health of the node in Actuator's terms.
+ *
+ * <p>A missing quorum is {@code UNKNOWN}, which does not affect the health of the application. With {@code DOWN}, a load balancer would
+ * remove the last instance because the others have failed.
+ */
+record NodeHealth(String status, Map<String, Object> details) {
+
+    static NodeHealth of(Awa awa) {
+        ClusterStatus cluster = awa.status();
+        Optional<String> refusal = awa.refusal();
+        Map<String, String> leaders = new TreeMap<>();
+        cluster.leaderships().forEach(each -> each.leader().ifPresent(leader -> leaders.put(each.name(), leader)));
+
+        Map<String, Object> details = new TreeMap<>();
+        details.put("cluster", cluster.cluster());
+        details.put("node", cluster.viewer());
+        details.put("quorum", cluster.quorum());
+        details.put("nodes", cluster.summary().total());
+        details.put("online", cluster.summary().online());
+        details.put("leaders", leaders);
+        details.put(
+                "problems", cluster.problems().stream().map(Problem::message).toList());
+        if (refusal.isPresent()) {
+            details.put("refusal", refusal.get());
+            return new NodeHealth("DOWN", details);
+        }
+        return new NodeHealth(cluster.quorum() ? "UP" : "UNKNOWN", details);
+    }
+}

@@ -1,0 +1,54 @@
+package io.arewealive.spring;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Counts running calls of annotated methods, so that a shutdown can wait for them. Thread-safe. */
+final class RunningCalls {
+
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private int count;
+    private boolean closed;
+
+    /** A call that may throw {@code E}. */
+    interface Call<E extends Throwable> {
+        void run() throws E;
+    }
+
+    /** Runs the call unless the shutdown has begun, and returns whether it did. */
+    <E extends Throwable> boolean run(Call<E> call) throws E {
+        if (!enter()) {
+            return false;
+        }
+        try {
+            call.run();
+            return true;
+        } finally {
+            exit();
+        }
+    }
+
+    /** Rejects further calls. The result completes when the running ones have ended. */
+    synchronized CompletableFuture<?> close() {
+        closed = true;
+        completeIfEnded();
+        return ended;
+    }
+
+    private synchronized boolean enter() {
+        if (!closed) {
+            count++;
+        }
+        return !closed;
+    }
+
+    private synchronized void exit() {
+        count--;
+        completeIfEnded();
+    }
+
+    private void completeIfEnded() {
+        if (closed && count == 0) {
+            ended.complete(true);
+        }
+    }
+}

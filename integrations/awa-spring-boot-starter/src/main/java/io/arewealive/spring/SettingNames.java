@@ -1,0 +1,71 @@
+package io.arewealive.spring;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.core.io.ClassPathResource;
+
+/**
+ * Finds the setting that a property or an environment variable refers to. This needs the list of all settings, because an underscore in a
+ * variable stands for a dot or for a hyphen.
+ */
+final class SettingNames {
+
+    private static final String PLACEHOLDER = "NAME";
+
+    /** Single settings come before families, and {@code NAME.action-timeout} before {@code NAME.timeout}. */
+    private final List<Template> templates = readNames()
+            .sorted(Comparator.comparing((String name) -> name.contains(PLACEHOLDER))
+                    .thenComparing(String::length, Comparator.reverseOrder()))
+            .map(Template::of)
+            .toList();
+
+    /** A setting, and the index if the property is one element of a list. */
+    record Match(String key, Optional<Integer> index) {}
+
+    private record Template(String name, Pattern spellings) {
+
+        static Template of(String name) {
+            String relaxed = name.replace("-", "[-_]?").replace(".", "[._]").replace(PLACEHOLDER, "(?<name>[\\w-]+)");
+            return new Template(
+                    name, Pattern.compile(relaxed + "(?:[\\[_](?<index>\\d{1,3})[\\]_]?)?", Pattern.CASE_INSENSITIVE));
+        }
+
+        Optional<Match> match(String property) {
+            Matcher matcher = spellings.matcher(property);
+            if (!matcher.matches()) {
+                return Optional.empty();
+            }
+            String key = name.contains(PLACEHOLDER) ? name.replace(PLACEHOLDER, matcher.group("name")) : name;
+            return Optional.of(
+                    new Match(key, Optional.ofNullable(matcher.group("index")).map(Integer::valueOf)));
+        }
+    }
+
+    Optional<Match> find(String property) {
+        return templates.stream()
+                .flatMap(template -> template.match(property).stream())
+                .findFirst();
+    }
+
+    /** Returns the settings that do not belong to a family. */
+    Stream<String> singleKeys() {
+        return templates.stream().map(Template::name).filter(name -> !name.contains(PLACEHOLDER));
+    }
+
+    private static Stream<String> readNames() {
+        try {
+            return new ClassPathResource("settings.txt", SettingNames.class)
+                    .getContentAsString(StandardCharsets.UTF_8)
+                    .lines();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.arewealive.spring;
+
+import io.arewealive.Awa;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * Begins the annotated tasks when the application is ready, and ends them in the first phase of its shutdown, while all beans still work.
+ * Spring limits the wait with {@code spring.lifecycle.timeout-per-shutdown-phase}.
+ */
+final class TaskLifecycle
+        implements SmartLifecycle, SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
+
+    private final Awa awa;
+    private final ConfigurableListableBeanFactory beans;
+    private final ConfigurableEnvironment environment;
+    private boolean ready;
+    private boolean running;
+    private volatile Optional<ActiveTasks> active = Optional.empty();
+
+    TaskLifecycle(Awa awa, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
+        this.awa = awa;
+        this.beans = beans;
+        this.environment = environment;
+    }
+
+    /** Rejects methods that no proxy can intercept, before Spring's scheduler calls them on every instance. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        TaskMethod.findAll(beans, LeaderOnly.class);
+    }
+
+    /** Returns the tasks; empty before the application is ready and after its shutdown has begun. */
+    Optional<ActiveTasks> active() {
+        return active;
+    }
+
+    @Override
+    public synchronized void onApplicationEvent(ApplicationReadyEvent event) {
+        ready = true;
+        activateIfReady();
+    }
+
+    @Override
+    public synchronized void start() {
+        running = true;
+        activateIfReady();
+    }
+
+    private void activateIfReady() {
+        if (ready && running && active.isEmpty()) {
+            var tasks = new ActiveTasks(awa.failover(), environment);
+            active = Optional.of(tasks);
+            tasks.register(beans);
+        }
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public void stop() {
+        deactivate().join();
+    }
+
+    @Override
+    public void stop(Runnable callback) {
+        var unused = deactivate().whenComplete((result, failure) -> callback.run());
+    }
+
+    private synchronized CompletableFuture<?> deactivate() {
+        Optional<ActiveTasks> tasks = active;
+        running = false;
+        active = Optional.empty();
+        return tasks.isPresent() ? tasks.get().stop() : CompletableFuture.completedFuture(true);
+    }
+}

@@ -1,0 +1,77 @@
+package io.arewealive.spring;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** An annotated method of a bean. */
+record TaskMethod<A extends Annotation>(Supplier<Object> bean, Method method, A annotation) {
+
+    TaskMethod {
+        if (method.getReturnType() != void.class
+                || (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) != 0) {
+            throw invalid(method, annotation, "must return void, and must not be private, static or final");
+        }
+    }
+
+    /** Finds the methods by the types of the beans, so that lazy beans are included. */
+    static <A extends Annotation> List<TaskMethod<A>> findAll(
+            ConfigurableListableBeanFactory beans, Class<A> annotationType) {
+        List<TaskMethod<A>> found = new ArrayList<>();
+        MethodIntrospector.MetadataLookup<A> lookup =
+                method -> AnnotatedElementUtils.findMergedAnnotation(method, annotationType);
+        for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+            Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
+            if (type != null && !ScopedProxyUtils.isScopedTarget(name) && isInspectable(type)) {
+                MethodIntrospector.selectMethods(type, lookup)
+                        .forEach((method, annotation) ->
+                                found.add(new TaskMethod<>(() -> beans.getBean(name), method, annotation)));
+            }
+        }
+        return found;
+    }
+
+    /** The methods of a library's bean may refer to optional classes that are missing. */
+    private static boolean isInspectable(Class<?> type) {
+        try {
+            return ReflectionUtils.getAllDeclaredMethods(type).length > 0;
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
+
+    void requireOptionalParameter(Class<?> type) {
+        if (method.getParameterCount() > 0
+                && !List.of(method.getParameterTypes()).equals(List.of(type))) {
+            throw invalid(method, annotation, "must have no parameter, or one of type " + type.getName());
+        }
+    }
+
+    /** Calls the method through the proxy of the bean, so that annotations such as {@code @Transactional} apply. */
+    void invoke(Object optionalArgument) throws Exception {
+        Object target = bean.get();
+        Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
+        ReflectionUtils.makeAccessible(invocable);
+        try {
+            invocable.invoke(target, method.getParameterCount() == 0 ? new Object[0] : new Object[] {optionalArgument});
+        } catch (InvocationTargetException e) {
+            ReflectionUtils.rethrowException(e.getTargetException());
+        }
+    }
+
+    private static IllegalStateException invalid(Method method, Annotation annotation, String rule) {
+        return new IllegalStateException(
+                "@" + annotation.annotationType().getSimpleName() + " method " + method + " " + rule);
+    }
+}

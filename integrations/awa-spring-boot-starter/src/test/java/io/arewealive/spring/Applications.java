@@ -1,0 +1,53 @@
+package io.arewealive.spring;
+
+import io.arewealive.proof.Ports;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.AbstractEnvironment;
+
+/** Starts Spring Boot applications with real nodes in this JVM, isolated from its system properties and environment. */
+final class Applications implements AutoCloseable {
+
+    private final List<ConfigurableApplicationContext> started = new ArrayList<>();
+
+    ConfigurableApplicationContext start(List<Class<?>> beans, String... properties) {
+        var application = new SpringApplication(Stream.concat(beans.stream(), Stream.of(AwaAutoConfiguration.class))
+                .toArray(Class<?>[]::new));
+        application.setEnvironment(new AbstractEnvironment() {});
+        application.setRegisterShutdownHook(false);
+        application.setDefaultProperties(Map.of(
+                "spring.main.banner-mode", "off",
+                "logging.level.root", "off",
+                "awa.node.name", "web-" + (started.size() + 1),
+                "awa.bind", "127.0.0.1",
+                "awa.node.port", Ports.free(),
+                "awa.data", "memory"));
+        var context = application.run(
+                Stream.of(properties).map(property -> "--" + property).toArray(String[]::new));
+        started.add(context);
+        return context;
+    }
+
+    /** Returns the property with which another application joins this one. */
+    static String joining(ConfigurableApplicationContext other) {
+        return "awa.join=127.0.0.1:" + other.getEnvironment().getProperty("awa.node.port");
+    }
+
+    static ConditionFactory awaiting() {
+        return Awaitility.await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(10));
+    }
+
+    @Override
+    public void close() {
+        for (int i = started.size() - 1; i >= 0; i--) {
+            started.get(i).close();
+        }
+    }
+}

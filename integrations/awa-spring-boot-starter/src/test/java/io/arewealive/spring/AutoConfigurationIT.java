@@ -1,0 +1,142 @@
+package io.arewealive.spring;
+
+import static io.arewealive.spring.Applications.awaiting;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.Awa;
+import io.arewealive.AwaBuilder;
+import io.arewealive.config.Setting;
+import io.arewealive.proof.Ports;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.List;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.hsqldb.jdbc.JDBCDataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+class AutoConfigurationIT {
+
+    @AutoClose
+    private final Applications applications = new Applications();
+
+    static class Database {
+        @Bean
+        DataSource dataSource() {
+            var database = new JDBCDataSource();
+            database.setUrl("jdbc:hsqldb:mem:" + UUID.randomUUID());
+            return database;
+        }
+    }
+
+    static class Customizer implements AwaBuilderCustomizer {
+        @Override
+        public void customize(AwaBuilder builder) {
+            builder.name("customized");
+        }
+    }
+
+    static class OwnNode {
+        @Bean
+        Awa ownNode() {
+            return Awa.builder()
+                    .name("own")
+                    .port(Ports.free())
+                    .set("awa.data", "memory")
+                    .first()
+                    .start();
+        }
+    }
+
+    @Test
+    void namesClusterAfterApplicationAndAppliesCustomizers() {
+        var context = applications.start(
+                List.of(Customizer.class), "awa.first=true", "spring.application.name=Order Service");
+
+        assertEquals("Order-Service", setting(context, "awa.cluster"));
+        assertEquals("customized", setting(context, "awa.node.name"));
+    }
+
+    @Test
+    void usesNodeOfApplication() {
+        var context = applications.start(List.of(OwnNode.class), "management.health.awa.enabled=false");
+
+        assertEquals("own", setting(context, "awa.node.name"));
+        assertFalse(context.containsBean("awaHealthIndicator"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "awa.cluster=orders, true, none",
+        "awa.discovery=database, true, none",
+        "awa.first=true, false, none",
+        "awa.first=true awa.witness=datasource, false, none",
+        "awa.first=true awa.store=datasource, false, datasource"
+    })
+    void usesDataSourceOnlyForWhatIsConfigured(String properties, boolean discovers, String store) {
+        var context = applications.start(List.of(Database.class), properties.split(" "));
+
+        assertEquals(discovers, setting(context, "awa.discovery").equals("database"));
+        assertEquals(store, setting(context, "awa.store"));
+        assertEquals(List.of("awa"), List.of(context.getBeanFactory().getDependentBeans("dataSource")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "awa.node.prot=1, the nearest setting is awa.node.port",
+        "awa.discovery=database, requires a DataSource bean",
+        "awa.cluster=orders, Define one DataSource"
+    })
+    void explainsFailedStart(String property, String expected) {
+        var failure = assertThrows(RuntimeException.class, () -> applications.start(List.of(), property));
+
+        FailureAnalysis analysis = new AwaFailureAnalyzer().analyze(failure);
+        String text = analysis.getDescription() + analysis.getAction();
+        assertTrue(text.contains(expected), text);
+    }
+
+    @Test
+    void reportsQuorumAndRefusalAsHealthAndMetrics() {
+        int port = Ports.free();
+        var member = applications.start(List.of(), "awa.join=127.0.0.1:" + port);
+        var registry = new SimpleMeterRegistry();
+        member.getBean(MeterBinder.class).bindTo(registry);
+        assertEquals("UNKNOWN", health(member));
+        assertEquals(0, registry.get("awa.quorum").gauge().value());
+
+        var first = applications.start(List.of(), "awa.first=true", "awa.node.port=" + port);
+        member.getBean(Awa.class).failover().leadership("import");
+        awaiting().untilAsserted(() -> {
+            assertEquals("UP", health(member));
+            assertEquals(1, registry.get("awa.quorum").gauge().value());
+            assertEquals(1, registry.get("awa.leaderships.held").gauge().value());
+            assertEquals(
+                    2, registry.get("awa.nodes").tag("state", "online").gauge().value());
+        });
+
+        var sameName = applications.start(List.of(), Applications.joining(first), "awa.node.name=web-1");
+        awaiting().until(() -> health(sameName), "DOWN"::equals);
+    }
+
+    private static String health(ConfigurableApplicationContext context) {
+        return context.getBean(HealthIndicator.class).health().getStatus().getCode();
+    }
+
+    private static String setting(ConfigurableApplicationContext context, String key) {
+        return context.getBean(Awa.class).settings().effective().stream()
+                .filter(setting -> setting.key().equals(key))
+                .map(Setting::value)
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,95 @@
+package io.arewealive.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.arewealive.core.settings.Catalogue;
+import io.arewealive.core.settings.KeySpec;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+class AwaPropertiesTest {
+
+    private final ConfigurableEnvironment environment = new AbstractEnvironment() {};
+
+    @Test
+    void readsEverySettingFromItsVariable() {
+        Map<String, Object> variables = new HashMap<>();
+        Map<String, String> expected = new HashMap<>();
+        for (KeySpec<?> spec : Catalogue.all()) {
+            variables.put(spec.environmentName().replace("_NAME_", "_MY_DB_"), spec.name());
+            expected.put(spec.name().replace("NAME", "my_db"), spec.name());
+        }
+        variables(variables);
+
+        assertEquals(expected, read());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "AWA_SECURITY_KEYSTOREPASSWORD",
+                "awa.security.keystorePassword",
+                "awa.security.keystore_password"
+            })
+    void acceptsRelaxedSpellings(String name) {
+        properties(Map.of(name, "secret"));
+
+        assertEquals(Map.of("awa.security.keystore-password", "secret"), read());
+    }
+
+    @Test
+    void ignoresUnrelatedVariablesAndServiceLinks() {
+        variables(Map.of(
+                "AWA_HOME",
+                "/opt/awa",
+                "AWA_NODE_PORT",
+                "tcp://127.0.0.9:7800",
+                "AWA_SERVICES_PORT",
+                "tcp://127.0.0.9:80",
+                "AWA_SERVICES_SERVICE_HOST",
+                "127.0.0.9",
+                "AWA_SERVICES_PORT_80_TCP_PORT",
+                "80"));
+        properties(Map.of("awa.node.port", 7900));
+
+        assertEquals(Map.of("awa.node.port", "7900"), read());
+    }
+
+    @Test
+    void firstSourceReplacesWholeListOrRemovesSetting() {
+        variables(Map.of("AWA_JOIN_0", "c.test:1", "AWA_FIRST", ""));
+        properties(Map.of("awa.join[0]", "a.test:1", "awa.join[1]", "b.test:1", "awa.first", true));
+
+        assertEquals(Map.of("awa.join", "c.test:1"), read());
+    }
+
+    @Test
+    void joinsListsAndResolvesPlaceholders() {
+        properties(Map.of("awa.checks.roots[0]", "/a,b", "awa.checks.roots[1]", "${root}", "root", "/c"));
+
+        assertEquals(Map.of("awa.checks.roots", "/a\\,b,/c"), read());
+    }
+
+    private void variables(Map<String, Object> variables) {
+        environment.getPropertySources().addLast(new SystemEnvironmentPropertySource("systemEnvironment", variables));
+    }
+
+    private void properties(Map<String, Object> properties) {
+        environment.getPropertySources().addLast(new MapPropertySource("file", properties));
+    }
+
+    private Map<String, String> read() {
+        ConfigurationPropertySources.attach(environment);
+        Map<String, String> texts = new HashMap<>();
+        new AwaProperties(environment).read().forEach((key, value) -> texts.put(key, value.text()));
+        return texts;
+    }
+}

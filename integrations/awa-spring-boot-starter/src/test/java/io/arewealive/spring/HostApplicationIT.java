@@ -1,0 +1,230 @@
+package io.arewealive.spring;
+
+import static io.arewealive.spring.Applications.awaiting;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.proof.LoopbackOnly;
+import io.arewealive.proof.Ports;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.hsqldb.server.Server;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A service with its own Hibernate, HikariCP, Logback and Actuator, in one process with Spring Boot 3.5 and one with 4. */
+@Tag("long")
+class HostApplicationIT {
+
+    private static final String BOOT_3 = "3.5.16";
+    private static final String BOOT_4 = "4.2.0";
+    private static final Map<String, Path> JARS = new HashMap<>();
+
+    private final List<Process> processes = new ArrayList<>();
+    private final Server database = new Server();
+
+    @TempDir
+    Path home;
+
+    private record Instance(Process process, Path log, int httpPort) {
+
+        String actuator(String path) throws IOException {
+            try (var response = URI.create("http://127.0.0.1:" + httpPort + "/actuator/" + path)
+                    .toURL()
+                    .openStream()) {
+                return new String(response.readAllBytes(), StandardCharsets.UTF_8);
+            }
+        }
+
+        void awaitHealth(String text) {
+            awaiting()
+                    .atMost(Duration.ofMinutes(3))
+                    .failFast(() -> assertTrue(process.isAlive(), Files.readString(log)))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .pollInterval(Duration.ofMillis(200))
+                    .until(() -> actuator("health"), health -> health.contains(text));
+        }
+
+        String awaitExit() throws IOException, InterruptedException {
+            assertTrue(process.waitFor(3, TimeUnit.MINUTES));
+            return Files.readString(log);
+        }
+    }
+
+    @BeforeAll
+    static void build(@TempDir Path projects) throws Exception {
+        for (String version : List.of(BOOT_3, BOOT_4)) {
+            JARS.put(version, new HostBuild(projects).jar(version));
+        }
+    }
+
+    @BeforeEach
+    void startDatabase() throws SQLException {
+        database.setLogWriter(null);
+        database.setAddress("127.0.0.1");
+        database.setPort(Ports.free());
+        database.setDatabaseName(0, "shop");
+        database.setDatabasePath(0, "mem:" + UUID.randomUUID());
+        database.start();
+        try (var connection = DriverManager.getConnection(url(), "SA", "");
+                var statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE note (id BIGINT IDENTITY, content VARCHAR(255))");
+        }
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
+        database.shutdown();
+    }
+
+    @Test
+    void listedInstancesLeaveDatabaseUntouched() throws Exception {
+        String port = Integer.toString(Ports.free());
+
+        handOver(Map.of("AWA_FIRST", "true", "AWA_NODE_PORT", port), Map.of("AWA_JOIN", "127.0.0.1:" + port));
+
+        assertEquals(List.of("NOTE"), tables());
+    }
+
+    @Test
+    void instancesFindEachOtherThroughDataSource() throws Exception {
+        handOver(Map.of(), Map.of());
+
+        assertFalse(tables().contains("AWA_EVENTS"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BOOT_3, BOOT_4})
+    void explainsInvalidVariable(String version) throws Exception {
+        String log = start(version, "invalid", Map.of("AWA_LEASE", "soon")).awaitExit();
+
+        assertTrue(log.contains("The configuration of AWA is invalid:\n\nawa.lease (environment AWA_LEASE)"), log);
+    }
+
+    @Test
+    void bomManagesOnlyArtifactsOfAwa() throws IOException {
+        String bom = Files.readString(Path.of("../awa-bom/target/bom.xml"));
+
+        assertFalse(
+                Pattern.compile("<parent>|<groupId>(?!io\\.arewealive<)")
+                        .matcher(bom)
+                        .find(),
+                bom);
+    }
+
+    private void handOver(Map<String, String> oldVariables, Map<String, String> newVariables) throws Exception {
+        Instance old = start(BOOT_3, "old", oldVariables);
+        old.awaitHealth("\"application\":\"old\",\"inbox\":\"old\"");
+        Instance next = start(BOOT_4, "new", newVariables);
+        for (Instance instance : List.of(old, next)) {
+            instance.awaitHealth("\"online\":2");
+            instance.awaitHealth("\"db\":");
+            assertTrue(instance.actuator("metrics/awa.nodes?tag=state:online").contains("\"value\":2.0"));
+            assertTrue(instance.actuator("metrics/hikaricp.connections.timeout").contains("\"value\":0.0"));
+        }
+        stopCleanly(old);
+        awaiting().until(() -> notes("%new").size() == 2);
+        stopCleanly(next);
+
+        assertEquals(
+                List.of("begin old", "end old", "begin new", "end new"),
+                notes("%").stream().filter(note -> !note.startsWith("tick")).toList());
+        assertEquals(List.of("tick old", "tick new"), notes("tick%"));
+        assertEquals(
+                List.of(),
+                query(
+                        "SELECT id FROM note WHERE content = 'tick old' AND id > (SELECT MIN(id) FROM note WHERE content = 'tick new')"));
+    }
+
+    private static void stopCleanly(Instance instance) throws Exception {
+        instance.process().destroy();
+        String log = instance.awaitExit();
+        assertTrue(log.contains("shop|INFO|io.arewealive"), log);
+        assertFalse(
+                Pattern.compile("shop\\|ERROR|shop\\|WARN\\|(?!io\\.arewealive)|SLF4J|Exception")
+                        .matcher(log)
+                        .find(),
+                log);
+        assertTrue(log.lastIndexOf("|io.arewealive") < log.indexOf("Shutdown initiated"), log);
+    }
+
+    private Instance start(String version, String name, Map<String, String> variables) throws IOException {
+        int httpPort = Ports.free();
+        Path log = home.resolve(name + ".log");
+        var builder = new ProcessBuilder(LoopbackOnly.confine(List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-jar",
+                        JARS.get(version).toString(),
+                        "--server.port=" + httpPort,
+                        "--spring.datasource.url=" + url())))
+                .directory(home.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment()
+                .putAll(Map.of(
+                        "AWA_NODE_NAME",
+                        name,
+                        "AWA_BIND",
+                        "127.0.0.1",
+                        "AWA_NODE_PORT",
+                        Integer.toString(Ports.free()),
+                        "AWA_LEASE",
+                        "30s",
+                        "AWA_UNRELATED",
+                        "true",
+                        "AWA_JMX_PORT",
+                        "tcp://127.0.0.9:7091"));
+        builder.environment().putAll(variables);
+        Process process = builder.start();
+        processes.add(process);
+        return new Instance(process, log, httpPort);
+    }
+
+    private List<String> notes(String pattern) throws SQLException {
+        return query("SELECT content FROM note WHERE content LIKE '" + pattern + "' GROUP BY content ORDER BY MIN(id)");
+    }
+
+    private List<String> tables() throws SQLException {
+        return query("SELECT table_name FROM information_schema.tables WHERE table_schema = 'PUBLIC'");
+    }
+
+    private List<String> query(String sql) throws SQLException {
+        try (var connection = DriverManager.getConnection(url(), "SA", "");
+                var statement = connection.createStatement();
+                var rows = statement.executeQuery(sql)) {
+            List<String> values = new ArrayList<>();
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+            return values;
+        }
+    }
+
+    private String url() {
+        return "jdbc:hsqldb:hsql://127.0.0.1:" + database.getPort() + "/shop";
+    }
+}

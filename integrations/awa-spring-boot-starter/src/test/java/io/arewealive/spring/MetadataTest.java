@@ -1,0 +1,92 @@
+package io.arewealive.spring;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.settings.Catalogue;
+import io.arewealive.core.settings.KeySpec;
+import jakarta.json.Json;
+import jakarta.json.JsonObjectBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Compares the generated resources with the core's catalogue of settings. {@code -Dtest.record=true} writes them. */
+class MetadataTest {
+
+    private static final Map<String, String> STARTER_DEFAULTS =
+            Map.of("awa.cluster", "spring.application.name", "awa.store", "none");
+
+    @Test
+    void listsAllSettings() throws IOException {
+        check(
+                "io/arewealive/spring/settings.txt",
+                Catalogue.all().stream().map(spec -> spec.name() + "\n").collect(Collectors.joining()));
+    }
+
+    @Test
+    void describesAllSettingsOfEmbeddedNodes() throws IOException {
+        Stream<JsonObjectBuilder> settings = Catalogue.all().stream()
+                .filter(spec -> !spec.usedBy().equals("awa-standalone"))
+                .map(spec -> spec.isFamily() ? family(spec) : single(spec));
+        JsonObjectBuilder health = property(
+                        "management.health.awa.enabled",
+                        "java.lang.Boolean",
+                        "Whether to enable the health indicator of AWA.")
+                .add("defaultValue", true);
+
+        check(
+                "META-INF/spring-configuration-metadata.json",
+                Stream.concat(settings, Stream.of(health))
+                        .map(property -> "  " + property.build())
+                        .distinct()
+                        .collect(Collectors.joining(",\n", "{\"properties\": [\n", "\n]}\n")));
+    }
+
+    private static JsonObjectBuilder single(KeySpec<?> spec) {
+        String rule = spec.type().rule();
+        String defaultNote = STARTER_DEFAULTS.getOrDefault(spec.name(), spec.defaultNote());
+        JsonObjectBuilder property = property(
+                spec.name(), type(rule), spec.description() + " Value: " + rule + ". Default: " + defaultNote + ".");
+        spec.defaultText().filter(defaultNote::equals).ifPresent(text -> property.add("defaultValue", text));
+        return property;
+    }
+
+    private static JsonObjectBuilder family(KeySpec<?> spec) {
+        String prefix = spec.name().substring(0, spec.name().indexOf(".NAME."));
+        String keys = Catalogue.all().stream()
+                .map(KeySpec::name)
+                .filter(name -> name.startsWith(prefix + ".NAME."))
+                .map(name -> name.substring(prefix.length() + 1))
+                .collect(Collectors.joining(", "));
+        return property(prefix, "java.util.Map<java.lang.String,java.lang.String>", "For each name: " + keys + ".");
+    }
+
+    private static String type(String rule) {
+        if (rule.equals("true or false")) {
+            return "java.lang.Boolean";
+        }
+        if (rule.startsWith("a port") || rule.startsWith("a whole number")) {
+            return "java.lang.Integer";
+        }
+        return rule.startsWith("a comma-separated list") ? "java.util.List<java.lang.String>" : "java.lang.String";
+    }
+
+    private static JsonObjectBuilder property(String name, String type, String description) {
+        return Json.createObjectBuilder().add("name", name).add("type", type).add("description", description);
+    }
+
+    private static void check(String resource, String expected) throws IOException {
+        Path file = Path.of("src/main/resources", resource);
+        if (Boolean.getBoolean("test.record")) {
+            Files.writeString(file, expected);
+        }
+        assertTrue(
+                expected.equals(Files.readString(file)),
+                file + " is outdated; run mvn -pl :awa-spring-boot-starter -am test"
+                        + " -Dtest=MetadataTest -Dsurefire.failIfNoSpecifiedTests=false -Dtest.record=true");
+    }
+}
