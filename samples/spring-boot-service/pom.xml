@@ -22,11 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.arewealive</groupId>
-      <artifactId>awa-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter</artifactId>
+      <artifactId>awa-spring-boot-starter</artifactId>
     </dependency>
   </dependencies>
 

@@ -1,14 +1,13 @@
 package io.arewealive.samples.spring;
 
-import io.arewealive.Awa;
-import io.arewealive.failover.Failover;
-import io.arewealive.failover.Schedule;
+import io.arewealive.spring.ClusterScheduled;
+import io.arewealive.spring.LeaderOnly;
+import io.arewealive.spring.WhileLeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -25,26 +24,23 @@ class ClusterTasks {
     private static final int POLL_INTERVAL_MILLIS = 200;
     private static final Duration RETENTION = Duration.ofDays(30);
 
-    private final Failover failover;
     private final Path inbox;
     private final Path done;
 
-    ClusterTasks(Awa awa, @Value("${orders.directory}") Path orders, @Value("${orders.report}") String reportTimes)
-            throws IOException {
-        failover = awa.failover();
+    ClusterTasks(@Value("${orders.directory}") Path orders) throws IOException {
         inbox = Files.createDirectories(orders.resolve("inbox"));
         done = Files.createDirectories(orders.resolve("done"));
-        failover.schedule("report", Schedule.cron(reportTimes, ZoneId.of("Europe/Berlin")), this::report);
-        failover.leadership("inbox").whileLeader(this::readInbox);
     }
 
     /** Runs once in the cluster per due time. */
-    private void report(Instant due) {
+    @ClusterScheduled(name = "report", cron = "${orders.report}", zone = "Europe/Berlin")
+    void report(Instant due) {
         LOG.info("the report of {}", due);
     }
 
     /** Runs on the leader, and is interrupted when it loses the leadership. Each file is an order. */
-    private void readInbox(long token) throws IOException, InterruptedException {
+    @WhileLeader("inbox")
+    void readInbox() throws IOException, InterruptedException {
         while (true) {
             for (Path order : files(inbox)) {
                 LOG.info(
@@ -57,17 +53,16 @@ class ClusterTasks {
         }
     }
 
-    /** Runs on every instance, but is skipped while another instance is cleaning up. */
+    /** Spring calls this on every instance, and all but the leader skip it. */
+    @LeaderOnly
     @Scheduled(fixedDelayString = "${orders.cleanup}")
-    void cleanUp() throws Exception {
-        failover.tryRun("cleanup", Duration.ofMinutes(5), token -> {
-            Instant oldest = Instant.now().minus(RETENTION);
-            for (Path order : files(done)) {
-                if (Files.getLastModifiedTime(order).toInstant().isBefore(oldest)) {
-                    Files.delete(order);
-                }
+    void cleanUp() throws IOException {
+        Instant oldest = Instant.now().minus(RETENTION);
+        for (Path order : files(done)) {
+            if (Files.getLastModifiedTime(order).toInstant().isBefore(oldest)) {
+                Files.delete(order);
             }
-        });
+        }
     }
 
     private static List<Path> files(Path directory) throws IOException {
