@@ -1,5 +1,0 @@
-/** A ShedLock lock provider that uses the locks of an AWA cluster. */
-@NullMarked
-package io.arewealive.samples.shedlock;
-
-import org.jspecify.annotations.NullMarked;
