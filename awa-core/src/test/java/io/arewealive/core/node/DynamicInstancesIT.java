@@ -9,6 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
 import io.arewealive.config.ConfigException;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.RowChange;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.storage.discovery.DiscoveryTable;
+import io.arewealive.failover.ClusterLock;
 import io.arewealive.kv.KvValue;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
@@ -126,6 +132,23 @@ class DynamicInstancesIT {
         assertTrue(again.keyValue().grant(Duration.ofMinutes(1)).orElseThrow().lease() > token);
         awaitVoters(again, start(withDatabase("two")));
         assertTrue(again.keyValue().unset("key").isDone());
+    }
+
+    @Test
+    void lockIsLostWhenTheTableNamesAnotherCluster() throws SQLException {
+        Awa awa = start(withDatabase("one"));
+        awaitVoters(awa);
+        ClusterLock lock = awa.failover().tryLock("import", Duration.ofHours(1)).orElseThrow();
+        assertTrue(lock.isHeld());
+
+        var table = new DiscoveryTable(database, "orders");
+        var other =
+                new DiscoveryRow(ClusterEntry.KEY, 1, new ClusterEntry(UUID.randomUUID(), Epoch.FIRST, 0).content());
+        assertTrue(table.change(List.of(
+                        RowChange.put(table.find(ClusterEntry.KEY).orElseThrow().revision(), other)))
+                .applied());
+
+        awaiting().until(() -> !lock.isHeld());
     }
 
     @Test

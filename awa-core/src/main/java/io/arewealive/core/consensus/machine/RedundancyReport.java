@@ -34,7 +34,7 @@ final class RedundancyReport {
         boolean isPair = voters.size() == 2
                 && online.size()
                         == 2; // the tie-breaker decides which one continues; TwoNodeQuorum reports its problems
-        if (isPair || online.size() > voters.size() / 2 + 1) {
+        if (isPair || (online.isEmpty() && voters.size() > 1) || online.size() > voters.size() / 2 + 1) {
             return Optional.empty();
         }
         return voters.size() == 1 ? forSingleVoter(voters.iterator().next()) : forBareMajority(voters, online);

@@ -27,6 +27,7 @@ final class HeldLock implements ClusterLock {
     private final ControllerContext context;
     private final String name;
     private final KvValue holder;
+    private final long requestedNanos;
 
     /** Set once the lock is closed. */
     private final AtomicReference<@Nullable Duration> releaseDelay = new AtomicReference<>();
@@ -41,6 +42,7 @@ final class HeldLock implements ClusterLock {
         this.context = context;
         this.name = name;
         this.holder = holder;
+        this.requestedNanos = context.nanos().getAsLong();
     }
 
     /** Creates the key if it does not exist. The lock may be used only after this has succeeded. */
@@ -57,7 +59,9 @@ final class HeldLock implements ClusterLock {
 
     @Override
     public boolean isHeld() {
-        return releaseDelay.get() == null && context.nanos().getAsLong() - lease.untilNanos() < 0;
+        return releaseDelay.get() == null
+                && context.nanos().getAsLong() - lease.untilNanos() < 0
+                && !context.snapshot().get().keys().freshness().isLeaseLost(requestedNanos);
     }
 
     @Override

@@ -406,6 +406,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
             leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
             afterDecisions.forEach(Runnable::run);
             afterDecisions.clear();
+            LastRecovery.in(records).ifPresent(schedules::skipUntil);
             schedules.decide(snapshot, now(), context.clusterTime()).forEach(this::execute);
             conflicts = schedules.conflicts(snapshot);
             context.guard()
