@@ -36,7 +36,9 @@ class ReferencePagesTest {
 
     /** The headings of the settings, each with the first words of its settings behind {@code awa.}. */
     private static final List<Map.Entry<String, String>> TOPICS = List.of(
-            Map.entry("Node", "node bind data first join bootstrap witness store log config"),
+            Map.entry(
+                    "Node",
+                    "node bind data first join bootstrap discovery expected-instances witness store log config"),
             Map.entry("Cluster", "cluster profile liveness lease voters notify kv changes events snapshot"),
             Map.entry("Security", "security"),
             Map.entry("Leaderships, hooks and packages", "master guard drivers packages"),

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -29,6 +30,7 @@ final class Acts {
     private final List<Span> quorumSpans = new ArrayList<>();
     private final Map<String, Boolean> toleratesLoss = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
+    private final List<Long> counted = new ArrayList<>();
     private long count;
     private long late;
 
@@ -61,6 +63,7 @@ final class Acts {
                 recordLeader(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[4]));
             case "run" -> recordRun(words[1], Long.parseLong(words[2]));
             case "able" -> recordQuorum(words[1], Long.parseLong(words[2]));
+            case "count" -> counted.add(Long.parseLong(words[2]));
             case "known" -> claimed.add(Long.parseLong(words[2]));
             case "well" -> toleratesLoss.put(words[1], words[2].equals("1"));
             default -> throw new AssertionError("unknown entry: " + line);
@@ -153,6 +156,20 @@ final class Acts {
     /** The number of tokens so far, one for each election. */
     int tokens() {
         return periods.size();
+    }
+
+    /** The acknowledged values of the shared counter. One that occurs twice was lost in between. */
+    List<Long> counted() {
+        return counted;
+    }
+
+    /** The longest time between two leaders. */
+    Duration longestVacancy() {
+        List<LeaderPeriod> all = List.copyOf(periods.values());
+        return Duration.ofNanos(IntStream.range(1, all.size())
+                .mapToLong(i -> all.get(i).first - all.get(i - 1).last)
+                .max()
+                .orElse(0));
     }
 
     int runs() {

@@ -5,6 +5,8 @@ import io.arewealive.AwaBuilder;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.kv.KeyValue;
+import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
@@ -22,10 +24,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * An instance of a service with embedded AWA, in its own process. While it is the leader, it records an act every few milliseconds; it also
@@ -56,25 +60,33 @@ final class Instance {
 
     /**
      * Arguments: name, directory, the shared file, the addresses of all instances, and settings as {@code key=value}. If the directory
-     * contains a file {@code keys}, its lines, each with a key and its value, are written to the key-value store first.
+     * contains a file {@code keys}, its lines, each with a key and its value, are written to the key-value store first. Without addresses, this is one
+     * of three instances that find each other by their settings, where {@code database} is the URL of a PostgreSQL server.
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         haltWithParent();
         Path directory = Path.of(args[1]);
         String[] all = args[3].split(",", -1);
-        var instance = new Instance(args[0], all.length, directory, Path.of(args[2]));
+        boolean discovers = args[3].isEmpty();
+        var instance = new Instance(args[0], discovers ? 3 : all.length, directory, Path.of(args[2]));
         InstantSource clock = () -> Instant.now().plusMillis(instance.clockOffsetMillis);
         AwaBuilder builder = Awa.builder()
                 .cluster("orders")
                 .name(args[0])
                 .data(directory.resolve("data"))
-                .bootstrap(all)
                 .resource(InstantSource.class, clock);
+        if (!discovers) {
+            builder.bootstrap(all);
+        }
         Arrays.stream(args)
                 .skip(4)
                 .map(setting -> setting.split("=", 2))
-                .forEach(setting -> builder.set(setting[0], setting[1]));
+                .forEach(setting -> set(builder, setting[0], setting[1]));
         Awa awa = builder.start();
+        if (discovers) {
+            Runtime.getRuntime().addShutdownHook(new Thread(awa::close));
+            new Thread(() -> instance.count(awa.keyValue()), "counter").start();
+        }
         Path keys = directory.resolve("keys");
         if (Files.exists(keys)) {
             awa.awaitJoined(Box.LONGEST);
@@ -89,6 +101,36 @@ final class Instance {
             }
         }
         instance.actWhileLeader(awa);
+    }
+
+    private static void set(AwaBuilder builder, String key, String value) {
+        if (key.equals("database")) {
+            var database = new PGSimpleDataSource();
+            database.setUrl(value);
+            database.setUser("awa");
+            builder.database(database);
+        } else {
+            builder.set(key, value);
+        }
+    }
+
+    /** Increments a counter that all instances share, and records each acknowledged value. */
+    private void count(KeyValue store) {
+        while (true) {
+            try {
+                Optional<KvEntry> entry = store.get("counter").orElseThrow();
+                long next =
+                        entry.map(found -> Long.parseLong(found.value().text())).orElse(0L) + 1;
+                if (store.compareAndSet(
+                                "counter", entry.map(KvEntry::revision).orElse(0L), KvValue.of(Long.toString(next)))
+                        .isDone()) {
+                    write("count", next);
+                }
+            } catch (RuntimeException e) {
+                // There is no quorum at the moment.
+            }
+            LockSupport.parkNanos(20 * STEP_NANOS);
+        }
     }
 
     /** Ends this process with the test, even if the test is killed. */

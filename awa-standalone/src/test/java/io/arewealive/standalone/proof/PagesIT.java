@@ -47,19 +47,29 @@ class PagesIT {
 
     /** What precedes and follows the statements of a page. */
     private static final Map<String, List<String>> SURROUNDINGS = Map.of(
-            "embedding.md", List.of("", ""),
-            "key-value-store.md", List.of(START, ""),
-            "services.md", List.of(START, ""),
-            "leadership.md", List.of(START, AWAIT + "awa.failover().leadership(\"import\").isLeader());\n"),
-            "hooks.md", List.of(START, AWAIT + "Files.exists(Path.of(\"leader\")));\n"),
+            "embedding.md",
+            List.of("", ""),
+            "discovery.md",
+            List.of("""
+    var dataSource = new org.hsqldb.jdbc.JDBCDataSource();
+    dataSource.setUrl("jdbc:hsqldb:mem:orders");
+    """, AWAIT + "awa.status().quorum());\n"),
+            "key-value-store.md",
+            List.of(START, ""),
+            "services.md",
+            List.of(START, ""),
+            "leadership.md",
+            List.of(START, AWAIT + "awa.failover().leadership(\"import\").isLeader());\n"),
+            "hooks.md",
+            List.of(START, AWAIT + "Files.exists(Path.of(\"leader\")));\n"),
             "packages.md",
-                    List.of(
-                            START + """
+            List.of(
+                    START + """
                             var address = Map.of("scripted", "no", "ip", "192.0.2.50", "prefix", "32", "nodes", "db-2");
                             awa.packages().define(awa.packages().newCommandId(), "web", address, Duration.ofSeconds(10)).orElseThrow();
                             """ + AWAIT
-                                    + "!awa.status().sections().of(io.arewealive.status.Section.PACKAGES).isEmpty());\n",
-                            ""));
+                            + "!awa.status().sections().of(io.arewealive.status.Section.PACKAGES).isEmpty());\n",
+                    ""));
 
     /** What the statements of a page print. */
     private static final Map<String, String> OUTPUT =
@@ -78,11 +88,18 @@ class PagesIT {
         machines = new Machines(
                 home,
                 Map.of(
-                        "10.0.0.", "127.23.0.",
-                        "127.0.0.1:1161", "127.23.1.2:1161",
-                        "awa.snmp.enabled=true", "awa.snmp.enabled=true\nawa.snmp.bind=127.23.1.2",
-                        "java -jar awa-core/", "java -jar " + ROOT + "/awa-core/",
-                        "7091", jmxPort));
+                        "10.0.0.",
+                        "127.23.0.",
+                        "127.0.0.1:1161",
+                        "127.23.1.2:1161",
+                        "awa.snmp.enabled=true",
+                        "awa.snmp.enabled=true\nawa.snmp.bind=127.23.1.2",
+                        "java -jar awa-core/",
+                        "java -jar " + ROOT + "/awa-core/",
+                        ".keysInDatabase()",
+                        ".keysInDatabase().host(\"127.23.1.3\")",
+                        "7091",
+                        jmxPort));
         pages.put("README.md", Block.of(ROOT.resolve("README.md")));
         try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
             for (Path page :

@@ -40,7 +40,7 @@ final class Service implements AutoCloseable {
     /**
      * Where the instances run.
      *
-     * @param addresses address of each instance, as {@code host:port}
+     * @param addresses address of each instance, as {@code host:port}; empty if the instances find each other
      * @param command turns the command line of an instance into one that starts it there
      */
     private record Environment(List<String> addresses, BiFunction<Integer, List<String>, List<String>> command) {}
@@ -78,6 +78,12 @@ final class Service implements AutoCloseable {
         return new Service(home, new Environment(addresses, Namespaces::command), all).startAll();
     }
 
+    /** Creates a service whose instances find each other, and starts none of them. */
+    static Service withoutAddresses(
+            Path home, BiFunction<Integer, List<String>, List<String>> command, String... settings) {
+        return new Service(home, new Environment(List.of(), command), settings);
+    }
+
     private Service startAll() {
         numbers().forEach(this::start);
         try {
@@ -100,12 +106,18 @@ final class Service implements AutoCloseable {
     }
 
     List<Integer> numbers() {
+        if (environment.addresses().isEmpty()) {
+            return processes.keySet().stream()
+                    .filter(number -> process(number).isAlive())
+                    .sorted()
+                    .toList();
+        }
         return IntStream.rangeClosed(1, environment.addresses().size()).boxed().toList();
     }
 
     void start(int number) {
         String name = "web-" + number;
-        String[] address = environment.addresses().get(number - 1).split(":", -1);
+
         Path directory = home.resolve(name);
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -119,9 +131,11 @@ final class Service implements AutoCloseable {
                 directory.toString(),
                 actsFile.toString(),
                 String.join(",", environment.addresses()),
-                "awa.store=none",
-                "awa.node.host=" + address[0],
-                "awa.node.port=" + address[1]));
+                "awa.store=none"));
+        if (!environment.addresses().isEmpty()) {
+            String[] address = environment.addresses().get(number - 1).split(":", -1);
+            command.addAll(List.of("awa.node.host=" + address[0], "awa.node.port=" + address[1]));
+        }
         command.addAll(settings);
         try {
             Files.createDirectories(directory);
@@ -137,7 +151,7 @@ final class Service implements AutoCloseable {
         }
     }
 
-    private Path log(int number) {
+    Path log(int number) {
         return home.resolve("web-" + number + ".log");
     }
 
@@ -166,6 +180,12 @@ final class Service implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
         }
+    }
+
+    /** Stops an instance with SIGTERM. */
+    void stop(int number) {
+        process(number).destroy();
+        process(number).onExit().join();
     }
 
     void signal(int number, String signal) {
