@@ -25,16 +25,20 @@ record LockRequest(ControllerContext context, String name, Duration atMost) {
      * @param requireOpen throws if the node is closed
      */
     LockAttempt await(Duration timeout, Runnable requireOpen) throws InterruptedException {
-        long deadlineNanos = System.nanoTime() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+        long deadlineNanos = nowNanos() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
         LockAttempt attempt = write();
-        while (attempt.acquired().isEmpty() && deadlineNanos - System.nanoTime() > 0) {
+        while (attempt.acquired().isEmpty() && deadlineNanos - nowNanos() > 0) {
             do {
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL_NANOS);
                 requireOpen.run();
-            } while (!appearsAvailable() && deadlineNanos - System.nanoTime() > 0);
+            } while (!appearsAvailable() && deadlineNanos - nowNanos() > 0);
             attempt = write();
         }
         return logged(attempt);
+    }
+
+    private long nowNanos() {
+        return context.nanos().getAsLong();
     }
 
     private boolean appearsAvailable() {

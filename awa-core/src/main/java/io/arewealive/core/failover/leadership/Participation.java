@@ -75,9 +75,9 @@ public final class Participation implements Leadership {
 
     @Override
     public synchronized boolean awaitLeadership(Duration timeout) throws InterruptedException {
-        long deadlineNanos = System.nanoTime() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+        long deadlineNanos = nanos.getAsLong() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
         while (!isLeader()) {
-            long remainingNanos = deadlineNanos - System.nanoTime();
+            long remainingNanos = deadlineNanos - nanos.getAsLong();
             if (closed || remainingNanos <= 0) {
                 return false;
             }
