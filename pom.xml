@@ -371,6 +371,7 @@
               <!-- Tests pass nulls on purpose. -->
               <id>default-testCompile</id>
               <configuration>
+                <useModulePath>false</useModulePath>
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:all,-processing</arg>
                   <arg>${awa.warnings}</arg>

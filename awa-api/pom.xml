@@ -31,6 +31,11 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <archive>
+                <manifestEntries>
+                  <Automatic-Module-Name>io.arewealive.proof</Automatic-Module-Name>
+                </manifestEntries>
+              </archive>
               <includes>
                 <include>io/arewealive/proof/*</include>
                 <include>junit-platform.properties</include>

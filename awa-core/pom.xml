@@ -106,6 +106,17 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- Only the optional SQL store uses these packages. -->
+          <compilerArgs combine.children="append">
+            <arg>--add-exports=org.hsqldb/org.hsqldb=io.arewealive.core</arg>
+            <arg>--add-exports=org.hsqldb/org.hsqldb.persist=io.arewealive.core</arg>
+            <arg>--add-exports=org.eclipse.parsson/org.eclipse.parsson=io.arewealive.core</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Nodes of one JVM, each class with ports of its own: two thirds of the time they wait for each other. -->

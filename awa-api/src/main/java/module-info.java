@@ -1,0 +1,26 @@
+/** The public API of AWA. It finds {@code io.arewealive.core} as a service. */
+module io.arewealive.api {
+    requires transitive java.sql;
+    requires static org.jspecify;
+
+    exports io.arewealive;
+    exports io.arewealive.ask;
+    exports io.arewealive.check;
+    exports io.arewealive.command;
+    exports io.arewealive.config;
+    exports io.arewealive.event;
+    exports io.arewealive.exec;
+    exports io.arewealive.face;
+    exports io.arewealive.failover;
+    exports io.arewealive.heartbeat;
+    exports io.arewealive.kv;
+    exports io.arewealive.log;
+    exports io.arewealive.maintenance;
+    exports io.arewealive.node;
+    exports io.arewealive.part;
+    exports io.arewealive.show;
+    exports io.arewealive.status;
+    exports io.arewealive.text;
+
+    uses io.arewealive.AwaProvider;
+}

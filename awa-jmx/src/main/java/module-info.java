@@ -1,0 +1,14 @@
+/** The cluster as MBeans, and a client of them. */
+module io.arewealive.jmx {
+    requires transitive io.arewealive.api;
+    requires transitive java.management;
+    requires java.naming;
+    requires java.rmi;
+    requires org.slf4j;
+    requires static org.jspecify;
+
+    exports io.arewealive.jmx;
+
+    provides io.arewealive.face.Face with
+            io.arewealive.jmx.JmxFace;
+}

@@ -1,0 +1,10 @@
+/** The SNMP agent and notifications of a node. */
+module io.arewealive.snmp {
+    requires io.arewealive.api;
+    requires org.slf4j;
+    requires org.snmp4j;
+    requires static org.jspecify;
+
+    provides io.arewealive.face.Face with
+            io.arewealive.snmp.SnmpFace;
+}
