@@ -19,6 +19,9 @@
   <properties>
     <!-- Samples are source code to copy, not published artifacts. -->
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.source.skip>true</maven.source.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <gpg.skip>true</gpg.skip>
   </properties>
 
   <modules>
