@@ -26,7 +26,9 @@ public final class LimitedConnection implements AutoCloseable {
     /** Sets a network timeout, unless the connection already has one. Returns false if it has one or the driver does not support it. */
     private static boolean limitResponseTime(Connection connection) {
         try {
-            if (connection.getNetworkTimeout() == 0) {
+            // HSQLDB rejects the call with SQL state 0A000, after which HikariCP discards the connection.
+            if (!connection.getMetaData().getDatabaseProductName().startsWith("HSQL")
+                    && connection.getNetworkTimeout() == 0) {
                 connection.setNetworkTimeout(Runnable::run, Math.toIntExact(LoginLimits.RESPONSE_TIMEOUT.toMillis()));
                 return true;
             }
