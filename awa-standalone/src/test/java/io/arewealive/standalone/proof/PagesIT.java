@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,6 +134,7 @@ class PagesIT {
     }
 
     @Test
+    @Tag("long")
     void commandsWork() throws Exception {
         Path distribution = newest(ROOT.resolve("awa-standalone/target"), "awa-*.tar.gz");
         for (String machine : List.of("db-1", "db-2", "db-3", "desk")) {
