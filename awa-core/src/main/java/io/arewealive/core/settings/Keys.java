@@ -26,7 +26,7 @@ public final class Keys {
     static final KeySpec<Integer> PORT = KeySpec.of(
                     "awa.node.port",
                     ValueTypes.count(0, 65_535),
-                    "TCP port that other nodes use to connect to this node; 0 selects any free one.")
+                    "TCP port that other nodes use to connect to this node; in an embedded node, 0 selects any free one.")
             .documentedDefault("its port in the bootstrap list, or the first free port from 7800 to 7809");
     static final KeySpec<Lifetime> LIFETIME = KeySpec.of(
                     "awa.node.lifetime",

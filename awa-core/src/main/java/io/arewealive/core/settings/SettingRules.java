@@ -7,6 +7,7 @@ import io.arewealive.core.settings.AwaConfig.Place;
 import io.arewealive.core.settings.AwaConfig.Security;
 import io.arewealive.core.settings.AwaConfig.Start;
 import io.arewealive.core.settings.ConfigAssembly.Surroundings;
+import java.util.Optional;
 
 /** Validates combinations of settings. */
 final class SettingRules {
@@ -34,6 +35,7 @@ final class SettingRules {
         }
         start.discovery().check(start, security, surroundings.hasDataSource(), this::error);
         checkHost(identity, network);
+        checkPort();
         checkPeers(start, network);
         checkFirst(start);
         checkSeeds(start);
@@ -72,6 +74,12 @@ final class SettingRules {
                             "other nodes connect to \"" + identity.host() + "\", but this node listens on "
                                     + network.bind() + " only; set " + Keys.BIND.name()
                                     + " to an address of this machine");
+        }
+    }
+
+    private void checkPort() {
+        if (surroundings.standalone() && values.find(Keys.PORT).equals(Optional.of(0))) {
+            error(Keys.PORT, "\"0\" must lie between 1 and 65535; only an embedded node can use any free port");
         }
     }
 

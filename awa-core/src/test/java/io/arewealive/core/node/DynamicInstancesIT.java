@@ -29,7 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hsqldb.jdbc.JDBCDataSource;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,13 +39,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Instances that find each other without a list of addresses, started with the public builder. */
 class DynamicInstancesIT {
     private final List<Awa> started = new ArrayList<>();
-    private final JDBCDataSource database = new JDBCDataSource();
+    private final JdbcDataSource database = new JdbcDataSource();
 
     @TempDir
     private Path home;
 
     DynamicInstancesIT() {
-        database.setUrl("jdbc:hsqldb:mem:" + UUID.randomUUID());
+        database.setUrl("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
         database.setUser("SA");
     }
 

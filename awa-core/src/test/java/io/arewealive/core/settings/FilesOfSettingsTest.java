@@ -192,7 +192,7 @@ class FilesOfSettingsTest {
         var problem = fixture.onlyProblem();
 
         assertEquals("awa.properties:6", problem.origin());
-        assertEquals("\"0x1E78\" must be a whole number between 1 and 65535", problem.message());
+        assertEquals("\"0x1E78\" must be a whole number between 0 and 65535", problem.message());
     }
 
     @Test

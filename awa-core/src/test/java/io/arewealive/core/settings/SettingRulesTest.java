@@ -32,8 +32,8 @@ class SettingRulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        awa.node.port        | 70000     | "70000" must lie between 1 and 65535
-        awa.node.port        | http      | "http" must be a whole number between 1 and 65535
+        awa.node.port        | 70000     | "70000" must lie between 0 and 65535
+        awa.node.port        | http      | "http" must be a whole number between 0 and 65535
         awa.node.name        | a b       | name "a b" must have 1 to 64 characters out of letters, digits, '.', '_' and '-', not beginning with '.' or '-'
         awa.node.name        | -exec     | name "-exec" must have 1 to 64 characters out of letters, digits, '.', '_' and '-', not beginning with '.' or '-'
         awa.node.host        | a/b       | host "a/b" must be a host name out of letters, digits, '.', '_' and '-', not beginning with '.' or '-', or an IP address
@@ -231,7 +231,7 @@ class SettingRulesTest {
 
     @Test
     void reportsAllProblemsAtOnce() {
-        fixture.option("awa.node.port", "0", "option --port")
+        fixture.option("awa.node.port", "70000", "option --port")
                 .systemProperty("awa.nonsense", "1")
                 .variable("AWA_VOTERS_MAX", "4")
                 .file("awa.properties", "awa.profile=lan", "awa.cluster=${env:MISSING}", "awa.bind=0.0.0.0")

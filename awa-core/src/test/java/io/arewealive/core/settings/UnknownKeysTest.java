@@ -60,7 +60,7 @@ class UnknownKeysTest {
     @ParameterizedTest
     @CsvSource({
         "awa., 1, the nearest setting is",
-        "awa.node.port=, 1, must be a whole number between 1 and 65535",
+        "awa.node.port=, 1, must be a whole number between 0 and 65535",
         "server.port=, 0, ''",
         "'', 0, ''"
     })
