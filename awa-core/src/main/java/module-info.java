@@ -15,6 +15,7 @@ open module io.arewealive.core {
     requires static org.hsqldb;
     requires static org.jspecify;
 
+    uses io.arewealive.core.settings.ProbeCatalogue;
     uses io.arewealive.face.Face;
     uses io.arewealive.failover.DriverProvider;
     uses io.arewealive.heartbeat.ProbeProvider;
@@ -25,23 +26,6 @@ open module io.arewealive.core {
             io.arewealive.core.failover.hook.LogDriver.Provider,
             io.arewealive.core.failover.hook.ScriptDriver.Provider,
             io.arewealive.core.failover.hook.WebhookDriver.Provider;
-    provides io.arewealive.heartbeat.ProbeProvider with
-            io.arewealive.core.monitoring.probe.CertificateProbe.Provider,
-            io.arewealive.core.monitoring.probe.CommandProbe.Provider,
-            io.arewealive.core.monitoring.probe.FileProbe.Contains,
-            io.arewealive.core.monitoring.probe.FileProbe.Exists,
-            io.arewealive.core.monitoring.probe.HttpProbe.Provider,
-            io.arewealive.core.monitoring.probe.JdbcProbe.Provider,
-            io.arewealive.core.monitoring.probe.ProcessProbe.Provider,
-            io.arewealive.core.monitoring.probe.ProcessProbe.Running,
-            io.arewealive.core.monitoring.probe.CapacityProbe.Disk,
-            io.arewealive.core.monitoring.probe.CapacityProbe.Inodes,
-            io.arewealive.core.monitoring.probe.CapacityProbe.Memory,
-            io.arewealive.core.monitoring.probe.LoadProbe.Clock,
-            io.arewealive.core.monitoring.probe.LoadProbe.Jvm,
-            io.arewealive.core.monitoring.probe.LoadProbe.Load,
-            io.arewealive.core.monitoring.probe.TcpProbe.Memcached,
-            io.arewealive.core.monitoring.probe.TcpProbe.Plain,
-            io.arewealive.core.monitoring.probe.TcpProbe.Redis,
-            io.arewealive.core.monitoring.probe.TcpProbe.Ssh;
+    provides io.arewealive.core.settings.ProbeCatalogue with
+            io.arewealive.core.monitoring.probe.BuiltInProbes;
 }

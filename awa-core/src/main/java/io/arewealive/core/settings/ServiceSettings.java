@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -144,11 +144,15 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         return Optional.ofNullable(settings.get(key));
     }
 
-    /** Returns the providers of probes by kind. */
+    /** Returns the providers of probes by kind. One on the class path replaces a built-in one of the same kind. */
     public static Map<String, ProbeProvider> probeProviders() {
-        return ServiceLoader.load(ProbeProvider.class, ServiceSettings.class.getClassLoader()).stream()
-                .map(ServiceLoader.Provider::get)
-                .collect(Collectors.toMap(ProbeProvider::kind, each -> each, (a, b) -> a, TreeMap::new));
+        ClassLoader loader = ServiceSettings.class.getClassLoader();
+        Map<String, ProbeProvider> providers = new TreeMap<>();
+        Consumer<ProbeProvider> add = provider -> providers.putIfAbsent(provider.kind(), provider);
+        ServiceLoader.load(ProbeProvider.class, loader).forEach(add);
+        ServiceLoader.load(ProbeCatalogue.class, loader)
+                .forEach(catalogue -> catalogue.providers().forEach(add));
+        return providers;
     }
 
     /**
