@@ -68,6 +68,25 @@ class LeadershipIT {
         }
     }
 
+    /** A busy machine may exceed the timeout, but not for all candidates. */
+    @Test
+    void candidateClosesWithoutWaitingForItsTimeout() {
+        try (var cluster = new TestCluster(directory, Transport.TCP).with("awa.store", "none");
+                var timeouts = new LogLines("could not withdraw from all leaderships")) {
+            cluster.startAll(18_305, "a", "b", "c");
+            Leadership held = cluster.node("a").failover().leadership("import");
+            awaiting().until(held::isLeader);
+            cluster.node("b").failover().leadership("import");
+            cluster.node("c").failover().leadership("import");
+            awaiting().untilAsserted(() -> assertEquals(Set.of("a", "b", "c"), candidates(cluster.node("a"))));
+
+            cluster.node("c").close();
+            cluster.node("b").close();
+
+            assertTrue(timeouts.count() < 2, "both candidates waited for the timeout");
+        }
+    }
+
     @Test
     @Tag("C10")
     void nodeWithoutTaskYieldsToNodeWithTask() {

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.command.Outcome;
+import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
@@ -53,6 +54,7 @@ import java.util.regex.Pattern;
  */
 public final class LeadershipController implements Failover, AutoCloseable {
 
+    private static final AsyncLogger LOG = AsyncLogger.of(LeadershipController.class);
     private static final Pattern NAME = Pattern.compile("(?!-|\\.{1,2}$)[A-Za-z0-9._-]{1,64}");
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
@@ -394,7 +396,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     }
 
     private void run() {
-        while (!(closing && leaderships.isDone() && schedules.isDone())) {
+        while (!isDone()) {
             for (Runnable fact = pendingFacts.poll(); fact != null; fact = pendingFacts.poll()) {
                 fact.run();
             }
@@ -415,7 +417,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
             waitsForTurn = leaderships.isWaitingForTurn() || schedules.isWaitingForOthers();
             long deadline = Math.min(leaderships.deadlineNanos(), schedules.deadlineNanos());
             long nanos = Math.min(deadline - now(), records.isComplete() ? MAX_WAIT_NANOS : RETRY_NANOS);
-            if (nanos > 0 && pendingFacts.isEmpty()) {
+            if (nanos > 0 && pendingFacts.isEmpty() && !isDone()) {
                 LockSupport.parkNanos(this, nanos);
             }
             if (Thread.interrupted()) {
@@ -423,6 +425,10 @@ public final class LeadershipController implements Failover, AutoCloseable {
             }
         }
         done.countDown();
+    }
+
+    private boolean isDone() {
+        return closing && leaderships.isDone() && schedules.isDone();
     }
 
     private ClusterSnapshot snapshot(LeadershipStates states, boolean isComplete) {
@@ -488,6 +494,9 @@ public final class LeadershipController implements Failover, AutoCloseable {
         LockSupport.unpark(thread);
         try {
             if (!done.await(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.info(
+                        "node={} could not withdraw from all leaderships in time; its leases expire by themselves",
+                        threads.node());
                 thread.interrupt();
             }
         } catch (InterruptedException e) {

@@ -106,7 +106,9 @@ public final class CrashNotifier implements AutoCloseable {
             while (!isClosed()) {
                 boolean lasted = watchProcess();
                 pause = lasted ? pollInterval : Backoff.next(pause, MAX_RESTART_DELAY);
-                awaitChange(pause);
+                if (!isClosed()) { // watchProcess may have taken the signal of close
+                    awaitChange(pause);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

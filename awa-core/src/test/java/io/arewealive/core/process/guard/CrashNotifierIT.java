@@ -96,6 +96,23 @@ class CrashNotifierIT {
     }
 
     @Test
+    void leavesNoThreadBehindAfterClose() throws Exception {
+        var guard = new CrashNotifier(
+                new Threads("closed", System::nanoTime), OneShell.in(directory, "bash"), Duration.ofHours(1));
+        guard.setRecipients(List.of(endpoint()));
+        awaitShell();
+        Thread thread = Thread.getAllStackTraces().keySet().stream()
+                .filter(each -> each.getName().equals("awa-guard-closed"))
+                .findFirst()
+                .orElseThrow();
+        await().atMost(Duration.ofMinutes(1)).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+
+        guard.close();
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> !thread.isAlive());
+    }
+
+    @Test
     void logsMissingShellOnce() {
         try (var threads = new Threads("without-shell", System::nanoTime);
                 var lines = new LogLines("node=without-shell no shell watches this process")) {
