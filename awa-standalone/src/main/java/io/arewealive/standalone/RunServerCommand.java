@@ -6,6 +6,7 @@ import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.config.ConfigException;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.node.Wording;
 import io.arewealive.node.Lifetime;
 import io.arewealive.standalone.logging.ServerErr;
 import io.arewealive.standalone.logging.StderrLog;
@@ -196,7 +197,7 @@ final class RunServerCommand implements Callable<Integer> {
 
     private AwaBuilder builder(Optional<StartDecision> answer) {
         AwaBuilder builder = onlyOptions
-                ? Awa.builder().lifetime(Lifetime.PERMANENT)
+                ? Awa.builder().lifetime(Lifetime.PERMANENT).resource(Wording.class, Wording.COMMANDS)
                 : Awa.builder().standalone();
         if (join.isEmpty()) {
             option(builder, "awa.first", first ? "true" : null, "--first");

@@ -49,6 +49,7 @@ class DemoIT {
                     List.of("Online", "Online", "Online", "Online", "Online", "Offline", "Online", "Online", "Online"),
                     words,
                     result.out());
+            assertTrue(result.out().contains("awa node delete db-3"), "remedies are commands: " + result.out());
             assertNothingLeft(List.of());
         }
     }

@@ -13,7 +13,9 @@ record Messages(UnaryOperator<String> wording) {
     static final Messages UNCHANGED = new Messages(UnaryOperator.identity());
 
     static Messages of(AwaProvider.Plan plan) {
-        return plan.standalone() ? UNCHANGED : new Messages(new EmbeddedWording());
+        Wording wording =
+                plan.resource(Wording.class).orElse(plan.standalone() ? Wording.COMMANDS : Wording.JAVA_CALLS);
+        return wording == Wording.COMMANDS ? UNCHANGED : new Messages(new EmbeddedWording());
     }
 
     Problem in(Problem problem) {
