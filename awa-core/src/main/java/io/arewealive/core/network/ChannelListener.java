@@ -32,6 +32,9 @@ public interface ChannelListener {
     /** Called when a node that belongs to a cluster has contacted this node from {@code host:port}, and this node belongs to none. */
     default void clusterFound(String place) {}
 
+    /** Called when any peer has connected to this node, before its handshake, while this node belongs to no cluster. */
+    default void connectionAccepted() {}
+
     /** Called when another process already uses the id of this node; the message contains both addresses. */
     default void duplicateNodeFound(String message) {}
 

@@ -24,7 +24,7 @@ public record ChannelTiming(
         Duration resuspect) {
 
     /** For nodes in one data centre. */
-    public static final ChannelTiming DEFAULT = ofMillis(400, 400, 1_000, 2_000, 500, 500, 1_000);
+    public static final ChannelTiming DEFAULT = ofMillis(400, 400, 1_000, 2_000, 300, 500, 1_000);
 
     /** For nodes on one switch with low and stable latency. */
     public static final ChannelTiming FAST = ofMillis(200, 150, 400, 1_000, 250, 250, 400);
@@ -61,11 +61,24 @@ public record ChannelTiming(
         };
     }
 
+    /** Returns the interval at which former members are called. */
+    Duration callInterval() {
+        return mergeMax.dividedBy(5);
+    }
+
     /**
-     * Returns the time within which a running node that knows this node's address has contacted it. Each node searches for missing nodes,
+     * Returns the time within which a cluster has connected to a former member that listens again: an attempt that began just before may have to
+     * time out first.
+     */
+    public Duration firstConnection() {
+        return connect.plus(callInterval());
+    }
+
+    /**
+     * Returns the time within which a running node that knows this node's address has identified itself. Each node searches for missing nodes,
      * at the latest one and a half times {@code mergeMax} after its last search.
      */
-    public Duration calls() {
+    public Duration firstMessage() {
         return mergeMax.multipliedBy(2);
     }
 

@@ -274,6 +274,13 @@ public final class JGroupsChannel implements Channel {
         }
 
         @Override
+        public void connectionAccepted() {
+            if (!hasCluster()) {
+                listener.connectionAccepted();
+            }
+        }
+
+        @Override
         public void connectionClosed(Address member) {
             addressBook.ownerOf(member).ifPresent(owner -> listener.connectionClosed(owner.node()));
         }

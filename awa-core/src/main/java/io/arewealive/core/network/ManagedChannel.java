@@ -13,7 +13,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -62,6 +64,7 @@ final class ManagedChannel implements FrameLink {
             PeerDiscovery peers = new PeerDiscovery(lookupThreads, random);
             TcpTransport tcp = new TcpTransport(listener, threads, policy, options.keys(), peers::unreachable);
             peers.setOwnAddresses(tcp::isSelf);
+            peers.onMissingNode(tcp::wakeTimer);
             peers.onDiscoveryRequest(listener::discoveryRequested);
             OwnAddresses own =
                     new OwnAddresses(tcp::isSelf, peer -> isAdvertisedAddress(peer, tcp), listener::ownAddressesFound);
@@ -146,6 +149,16 @@ final class ManagedChannel implements FrameLink {
         } catch (Exception e) {
             close();
             throw failure(e);
+        }
+        if (discovery instanceof PeerDiscovery peers && transport instanceof TcpTransport tcp) {
+            long millis = options.timing().callInterval().toMillis();
+            Future<?> unused = tcp.getTimer()
+                    .scheduleWithFixedDelay(
+                            () -> peers.callAbsentNodes(tcp::isConnectedTo),
+                            millis,
+                            millis,
+                            TimeUnit.MILLISECONDS,
+                            false);
         }
     }
 

@@ -81,6 +81,9 @@ final class NodeServer {
         /** Reads a packet of this length. Any exception closes the connection. */
         void receive(NodeConnection from, DataInput in, int length) throws Exception;
 
+        /** Called when a peer has connected, before its handshake. */
+        default void connectionAccepted() {}
+
         /** Called when a connection to this peer has ended. */
         void connectionEnded(Address peer);
 
@@ -152,7 +155,9 @@ final class NodeServer {
     private void accept() {
         while (!serverSocket.isClosed()) {
             try {
-                inboundHandshake.start(serverSocket.accept());
+                Socket caller = serverSocket.accept();
+                uplink.connectionAccepted();
+                inboundHandshake.start(caller);
             } catch (IOException e) {
                 LockSupport.parkNanos(PAUSE_NANOS);
             }

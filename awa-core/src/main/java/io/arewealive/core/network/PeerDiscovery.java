@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,7 +68,11 @@ final class PeerDiscovery extends Discovery {
      */
     private static final int MAX_QUICK_ATTEMPTS = 4;
 
+    /** The number of members that call absent nodes. The oldest ones do, since they have seen the most nodes. */
+    private static final int CALLERS = 3;
+
     private final Executor executor;
+    private final AbsentNodes absentNodes = new AbsentNodes(System::nanoTime);
     private final RandomGenerator random;
     private final Set<PhysicalAddress> remembered = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Set<PhysicalAddress> requesters = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -78,6 +81,7 @@ final class PeerDiscovery extends Discovery {
     private volatile Predicate<IpAddress> self = address -> false;
     private volatile BiConsumer<PeerAddress, List<InetAddress>> resolutionListener = (peer, addresses) -> {};
     private volatile Consumer<Address> requestListener = caller -> {};
+    private volatile Runnable missingListener = () -> {};
     private volatile List<PeerAddress> peers = List.of();
     private volatile @Nullable Search currentSearch;
     private int attempts;
@@ -104,9 +108,31 @@ final class PeerDiscovery extends Discovery {
         requestListener = listener;
     }
 
+    /** Sets the listener that is called as long as a configured address or a recent member is missing from the view. */
+    void onMissingNode(Runnable listener) {
+        missingListener = listener;
+    }
+
     /** Replaces the configured addresses. Thread-safe. */
     void peers(Collection<PeerAddress> addresses) {
+        List<PeerAddress> former = peers;
         peers = List.copyOf(addresses);
+        if (!former.equals(peers)) {
+            missingListener.run();
+        }
+    }
+
+    /** Sends a discovery request to the {@link AbsentNodes}. Does not block. */
+    void callAbsentNodes(Predicate<PhysicalAddress> isConnected) {
+        View current = view;
+        if (current == null || current.getMembers().indexOf(local_addr) >= CALLERS) {
+            return;
+        }
+        rememberMembers();
+        for (PhysicalAddress address : absentNodes.toCall(isConnected)) {
+            missingListener.run();
+            sendRequest(address, question(null), false);
+        }
     }
 
     /** Reports that an address cannot be reached. Thread-safe. */
@@ -161,14 +187,25 @@ final class PeerDiscovery extends Discovery {
         }
         if (event.getType() == Event.VIEW_CHANGE) {
             currentSearch = null;
-            View installed = event.getArg();
-            for (Address member : installed.getMembersRaw()) {
-                PhysicalAddress address = physicalAddress(member);
-                silentAddresses.responded(address);
-                remember(remembered, MAX_REMEMBERED, address);
-            }
+            rememberMembers();
         }
         return result;
+    }
+
+    /** Remembers the addresses of the other members of the view, as far as they are known, and returns them. */
+    private List<PhysicalAddress> rememberMembers() {
+        View current = view;
+        List<PhysicalAddress> addresses = new ArrayList<>();
+        for (Address member : current == null ? List.<Address>of() : current.getMembers()) {
+            PhysicalAddress address = member.equals(local_addr) ? null : physicalAddress(member);
+            if (address != null) {
+                silentAddresses.responded(address);
+                remember(remembered, MAX_REMEMBERED, address);
+                addresses.add(address);
+            }
+        }
+        absentNodes.seen(addresses);
+        return addresses;
     }
 
     @Override
@@ -241,7 +278,18 @@ final class PeerDiscovery extends Discovery {
         return question;
     }
 
-    private PhysicalAddress physicalAddress(Address member) {
+    private void sendRequest(PhysicalAddress address, PingData question, boolean initial) {
+        PingHeader header = new PingHeader(PingHeader.GET_MBRS_REQ)
+                .clusterName(cluster_name)
+                .initialDiscovery(initial);
+        down_prot.down(new BytesMessage(address)
+                .setArray(marshal(question))
+                .setFlag(Message.Flag.DONT_BUNDLE, Message.Flag.OOB)
+                .setFlag(Message.TransientFlag.DONT_LOOPBACK)
+                .putHeader(id, header));
+    }
+
+    private @Nullable PhysicalAddress physicalAddress(Address member) {
         return (PhysicalAddress) down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, member));
     }
 
@@ -277,6 +325,7 @@ final class PeerDiscovery extends Discovery {
         private int left;
         private final Responses responses;
         private final PingData question;
+        private final List<PhysicalAddress> members = rememberMembers();
         private final Set<PhysicalAddress> contacted = new HashSet<>();
         private final Set<Object> open = new HashSet<>(Set.of(this));
 
@@ -288,16 +337,7 @@ final class PeerDiscovery extends Discovery {
         }
 
         void excludeMembers(int butSome) {
-            View current = view;
-            if (current != null) {
-                List<Address> others = new ArrayList<>(current.getMembers());
-                others.remove(local_addr);
-                shuffled(others).stream()
-                        .skip(butSome)
-                        .map(PeerDiscovery.this::physicalAddress)
-                        .filter(Objects::nonNull)
-                        .forEach(contacted::add);
-            }
+            shuffled(members).stream().skip(butSome).forEach(contacted::add);
         }
 
         void ask(PeerAddress peer) {
@@ -305,7 +345,7 @@ final class PeerDiscovery extends Discovery {
                     .ifPresentOrElse(
                             address -> {
                                 resolutionListener.accept(peer, List.of(address));
-                                ask(new IpAddress(address, peer.port()));
+                                askConfigured(new IpAddress(address, peer.port()));
                             },
                             () -> resolve(peer));
         }
@@ -321,9 +361,10 @@ final class PeerDiscovery extends Discovery {
                     try {
                         List<InetAddress> all = List.of(InetAddress.getAllByName(peer.host()));
                         resolutionListener.accept(peer, all);
-                        shuffled(all).forEach(address -> ask(new IpAddress(address, peer.port())));
+                        shuffled(all).forEach(address -> askConfigured(new IpAddress(address, peer.port())));
                     } catch (UnknownHostException e) {
                         resolutionListener.accept(peer, List.of());
+                        missingListener.run();
                         log.debug("%s: cannot resolve %s", local_addr, peer.host());
                     } finally {
                         resolving.remove(peer);
@@ -334,6 +375,14 @@ final class PeerDiscovery extends Discovery {
                 resolving.remove(peer);
                 done(peer);
             }
+        }
+
+        private void askConfigured(IpAddress address) {
+            if (!members.contains(address) && !self.test(address)) {
+                absentNodes.configured(address);
+                missingListener.run();
+            }
+            ask(address);
         }
 
         void ask(PhysicalAddress address) {
@@ -347,14 +396,7 @@ final class PeerDiscovery extends Discovery {
                 left--;
                 open.add(address);
             }
-            PingHeader header = new PingHeader(PingHeader.GET_MBRS_REQ)
-                    .clusterName(cluster_name)
-                    .initialDiscovery(initial);
-            down_prot.down(new BytesMessage(address)
-                    .setArray(marshal(question))
-                    .setFlag(Message.Flag.DONT_BUNDLE, Message.Flag.OOB)
-                    .setFlag(Message.TransientFlag.DONT_LOOPBACK)
-                    .putHeader(id, header));
+            sendRequest(address, question, initial);
         }
 
         void allAsked() {

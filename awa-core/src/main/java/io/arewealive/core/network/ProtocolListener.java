@@ -18,6 +18,9 @@ interface ProtocolListener {
     /** Called when another node has sent a discovery request to this one. */
     void discoveryRequested(Address caller);
 
+    /** Called when a peer has connected, before its handshake. */
+    void connectionAccepted();
+
     /** Called when the connection to a member has ended. */
     void connectionClosed(Address member);
 

@@ -10,7 +10,6 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +23,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
@@ -73,6 +71,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     private final ThreadPoolExecutor senders;
     private final ThreadPoolExecutor handshakeThreads;
     private final SendQueues<PhysicalAddress> queues;
+    private final RestingTimer restingTimer;
     private final NonMemberLimits nonMemberLimits = new NonMemberLimits(this::afterPeriod);
     private final Semaphore unauthenticatedBytes = new Semaphore(UNAUTHENTICATED_BYTES);
     private final Set<Address> connectedMembers = new HashSet<>();
@@ -97,6 +96,8 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         senders = threads.pool("send", MAX_SENDER_THREADS);
         handshakeThreads = threads.pool("handshake", MAX_HANDSHAKE_THREADS);
         queues = new SendQueues<>(senders, QUEUE, this::write, unreachable);
+        restingTimer = new RestingTimer(thread_pool, threads, System::nanoTime);
+        timer = restingTimer;
     }
 
     /** Sets the local address and the timeouts for outbound connections. Must be called before the start. */
@@ -107,6 +108,11 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     /** Returns the number of packets that were dropped because their destination did not accept them. */
     long dropped() {
         return queues.dropped();
+    }
+
+    /** Lets discovery, merging and retransmission run at their normal intervals for a while. */
+    void wakeTimer() {
+        restingTimer.wake();
     }
 
     /** Returns the port that this node listens on, or 0 before the start. */
@@ -185,10 +191,8 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     public Object down(Event event) {
         Object result = super.down(event);
         if (event.getType() == Event.VIEW_CHANGE) {
-            retainAll(members.stream()
-                    .map(logical_addr_cache::get)
-                    .filter(Objects::nonNull)
-                    .collect(Collectors.toSet()));
+            wakeTimer();
+            updateMemberConnections();
         }
         return result;
     }
@@ -198,6 +202,9 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         boolean isNew = super.addPhysicalAddressToCache(address, place, overwrite);
         if (isNew) {
             evictNonMembers();
+        }
+        if (members.contains(address) && !isMember(place)) {
+            updateMemberConnections(); // the address of a new member often arrives after the view
         }
         if (isNew && !Objects.equals(address, local_addr)) {
             uplink.addressKnown(address);
@@ -233,12 +240,15 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
      * Updates the connections of members. The connection to a node that has left the view is closed only if this node considers it lost,
      * too: the view may come from a node that receives less, and other nodes take a closed connection as a hint that the process has ended.
      */
-    private void retainAll(Collection<Address> members) {
+    private void updateMemberConnections() {
         synchronized (connectedMembers) {
             formerMembers.addAll(connectedMembers);
-            formerMembers.removeAll(members);
             connectedMembers.clear();
-            connectedMembers.addAll(members);
+            members.stream()
+                    .map(logical_addr_cache::get)
+                    .filter(Objects::nonNull)
+                    .forEach(connectedMembers::add);
+            formerMembers.removeAll(connectedMembers);
         }
         closeLostConnections();
     }
@@ -246,6 +256,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     /** Replaces the set of nodes that this node considers lost. Thread-safe; returns immediately and closes their connections later. */
     void lost(Set<NodeId> nodes) {
         lost = Set.copyOf(nodes);
+        wakeTimer();
         getTimer().execute(this::closeLostConnections, false);
     }
 
@@ -275,10 +286,17 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     }
 
     @Override
+    public void connectionAccepted() {
+        wakeTimer();
+        uplink.connectionAccepted();
+    }
+
+    @Override
     public void connectionEnded(Address peer) {
         if (closing || isConnectedTo(peer)) {
             return;
         }
+        wakeTimer();
         Set<Address> there = new HashSet<>(logical_addr_cache.keySet());
         there.removeIf(address -> !peer.equals(logical_addr_cache.get(address)));
         if (!Collections.disjoint(there, members)) {
@@ -323,6 +341,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
                 throw new PacketReader.Malformed("too many refused packets");
             }
         } else if (!isMember(sender)) {
+            wakeTimer();
             nonMemberLimits.await(sender, packet.cost(length));
         }
         packet.message().filter(message -> isOfThisCluster(message, from)).ifPresent(message -> {
@@ -439,7 +458,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         var watch = new KeyFileWatch(nodeName, each, made, why -> uplink.refused("this node", "keys: " + why));
         Future<?> unused = getTimer()
                 .scheduleWithFixedDelay(
-                        watch::check,
+                        (RestingTimer.Steady) watch::check,
                         KeyFileWatch.INTERVAL_SECONDS,
                         KeyFileWatch.INTERVAL_SECONDS,
                         TimeUnit.SECONDS,
@@ -453,7 +472,8 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         }
     }
 
-    private boolean isConnectedTo(Address peer) {
+    /** Returns whether there is a connection to this physical address. */
+    boolean isConnectedTo(Address peer) {
         return server.filter(each -> each.isConnectedTo(peer)).isPresent();
     }
 

@@ -42,7 +42,7 @@ final class EngineTimings {
         Duration suspect = config.liveness().suspect();
         Duration electionTimeout = suspect.plus(beat.multipliedBy(2));
         return new RaftTiming(
-                beat.multipliedBy(4).dividedBy(5),
+                beat.multipliedBy(19).dividedBy(20),
                 electionTimeout,
                 electionTimeout.multipliedBy(2),
                 suspect.dividedBy(30),

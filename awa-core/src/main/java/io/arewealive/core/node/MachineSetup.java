@@ -22,8 +22,9 @@ import java.util.Optional;
  * Derives the setup of the node's state machine from the configuration.
  *
  * @param isKeyed whether the node authenticates itself to other nodes with keys
+ * @param hasHostChannel whether the node uses a channel of the application, which reports no connections
  */
-record MachineSetup(AwaConfig config, boolean isKeyed) {
+record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel) {
 
     /** Returns the node table entry that this node announces. */
     Node self(NodeId id, int port) {
@@ -51,7 +52,11 @@ record MachineSetup(AwaConfig config, boolean isKeyed) {
                 security(),
                 data.identity().starts(),
                 config.start().join().stream().map(HostPort::toString).toList(),
-                new NodeSetup.Arrival(config.start().replace(), bootstrapMembers(data), bootstrapDelay(), discovery()),
+                new NodeSetup.Arrival(
+                        config.start().replace(),
+                        bootstrapMembers(data),
+                        config.start().first() ? Optional.of(firstWait()) : Optional.empty(),
+                        discovery()),
                 config.clusterSeed(),
                 new NodeSetup.Snapshots(
                         config.place().snapshots().entries(),
@@ -75,8 +80,15 @@ record MachineSetup(AwaConfig config, boolean isKeyed) {
                                 .timeout()));
     }
 
-    private Optional<Duration> bootstrapDelay() {
-        return config.start().first() ? Optional.of(timing().calls()) : Optional.empty();
+    private NodeSetup.FirstWait firstWait() {
+        if (hasHostChannel) {
+            return new NodeSetup.FirstWait(timing().firstMessage(), timing().firstMessage());
+        }
+        if (config.usesAnyPort()) {
+            return new NodeSetup.FirstWait(
+                    Duration.ZERO, Duration.ZERO); // no cluster knows a port that was just chosen
+        }
+        return new NodeSetup.FirstWait(timing().firstConnection(), timing().firstMessage());
     }
 
     private Optional<BootstrapMembers> bootstrapMembers(DataDirectory data) {

@@ -90,6 +90,9 @@ final class NodeAssembly {
     private static final AsyncLogger LOG = AsyncLogger.of(NodeAssembly.class);
     private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(1_500);
 
+    /** How long a node that returns to its cluster tries to catch up before it opens its SQL database. */
+    private static final Duration STORE_DELAY = Duration.ofMillis(500);
+
     private final AwaProvider.Plan plan;
     private final AwaConfig config;
     private final Messages messages;
@@ -173,7 +176,8 @@ final class NodeAssembly {
         if (config.start().discovery().keysInDatabase()) {
             keys = storage.discoveryTable().map(table -> keySource.openDatabase(table, data.path(), closeSequence));
         }
-        var machineSetup = new MachineSetup(config, keys.isPresent());
+        var machineSetup =
+                new MachineSetup(config, keys.isPresent(), HostChannels.of(plan).isPresent());
         FileLog log = data.openLog(LogOptions.standard(), System::nanoTime);
         var startMode = new StartMode(plan, config, data, System::nanoTime, wallClock::millis);
         Optional<UUID> cluster = startMode.cluster();
@@ -249,7 +253,7 @@ final class NodeAssembly {
                 Effect.LeaveDone.class, LEAVE_TIMEOUT, token -> new Input.Leave(token, LEAVE_TIMEOUT.toNanos())));
 
         writer.start();
-        store.start();
+        store.start(cluster.isPresent() ? STORE_DELAY : Duration.ZERO);
         loop.start();
 
         LongSupplier nanos = () -> clock.get().nanos();
@@ -278,7 +282,12 @@ final class NodeAssembly {
         var resources = new Controllers.Resources(exec, events, requests, statusAssembler::status, data.path());
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
         statusAssembler.setSources(controllers.leaderships()::drivers, controllers.leaderships()::scheduleConflicts);
-        onSnapshot = controllers::snapshotChanged;
+        onSnapshot = () -> {
+            controllers.snapshotChanged();
+            if (snapshots.latest().joined()) {
+                store.openNow();
+            }
+        };
         var sources = new CoreCluster.Sources(
                 snapshots,
                 statusAssembler,

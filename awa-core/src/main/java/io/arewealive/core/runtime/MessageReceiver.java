@@ -106,6 +106,11 @@ public final class MessageReceiver implements ChannelListener {
     }
 
     @Override
+    public void connectionAccepted() {
+        mailbox.offerMinor(new Input.ConnectionAccepted());
+    }
+
+    @Override
     public void duplicateNodeFound(String message) {
         mailbox.result(new Input.DuplicateNode(message));
     }

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -42,6 +43,7 @@ public final class StoreWriter implements AutoCloseable {
     private final String node;
     private final TableStore store;
     private final Mailbox mailbox;
+    private final CountDownLatch mayOpen = new CountDownLatch(1);
     private final Supplier<Instant> wallClock;
     private final Supplier<Retention> retention;
     private final ThreadPoolExecutor thread;
@@ -79,9 +81,25 @@ public final class StoreWriter implements AutoCloseable {
         }
     }
 
-    /** Opens and verifies the database in the background. */
-    public void start() {
-        run(this::open);
+    /**
+     * Opens and verifies the database in the background.
+     *
+     * @param delay how long to wait for {@link #openNow} first, because loading the database's classes slows down the rest of the start
+     */
+    public void start(Duration delay) {
+        run(() -> {
+            try {
+                boolean unused = mayOpen.await(delay.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            open();
+        });
+    }
+
+    /** Ends the delay of {@link #start}. Thread-safe. */
+    public void openNow() {
+        mayOpen.countDown();
     }
 
     private void open() {
@@ -197,6 +215,7 @@ public final class StoreWriter implements AutoCloseable {
      */
     @Override
     public void close() {
+        openNow();
         if (!thread.isShutdown()) {
             thread.execute(store::close);
             thread.shutdown();

@@ -89,7 +89,8 @@ public final class Beans implements AutoCloseable {
     }
 
     private synchronized void updateUnlessClosed() {
-        if (!closed) {
+        if (!closed
+                && !nodeBeans.isCurrent()) { // names change only with the table, and reading them assembles a status
             tryUpdate();
         }
     }

@@ -56,13 +56,18 @@ final class NodeBeans {
         lastVersion = NEVER;
     }
 
+    /** Returns whether the MBeans correspond to the node table. */
+    boolean isCurrent() {
+        return table.version() == lastVersion && table.hash().equals(lastHash);
+    }
+
     /** Updates the MBeans if the node table has changed. */
     void update(BeanNames names) {
-        long version = table.version();
-        var hash = table.hash();
-        if (version == lastVersion && hash.equals(lastHash)) {
+        if (isCurrent()) {
             return;
         }
+        long version = table.version();
+        var hash = table.hash();
         var rows = table.list();
         removeStale(rows);
         for (var row : rows) {

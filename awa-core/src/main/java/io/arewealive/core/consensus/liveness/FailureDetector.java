@@ -75,6 +75,12 @@ public final class FailureDetector {
         return Optional.ofNullable(peers.get(id));
     }
 
+    /** Returns whether a node is monitored and online. */
+    public boolean isOnline(NodeId id) {
+        Peer peer = peers.get(id);
+        return peer != null && peer.state() == NodeState.ONLINE;
+    }
+
     /** Returns the states of all monitored nodes. */
     public Collection<Peer> peers() {
         return List.copyOf(peers.values());
@@ -169,7 +175,9 @@ public final class FailureDetector {
                 due.add(peer);
             }
         }
-        return due.stream().map(peer -> escalate(peer, now)).toList();
+        return due.isEmpty()
+                ? List.of()
+                : due.stream().map(peer -> escalate(peer, now)).toList();
     }
 
     /** Returns when {@link #tick} has to decide something next; {@code Long.MAX_VALUE} if never. */

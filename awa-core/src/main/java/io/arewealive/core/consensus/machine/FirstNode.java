@@ -14,21 +14,27 @@ final class FirstNode {
 
     private final MachineContext context;
     private final RandomGenerator random;
-    private final long timeoutNanos;
-    private Optional<Long> bootstrapNanos = Optional.empty();
+    private final NodeSetup.FirstWait wait;
+    private Optional<Long> listensSinceNanos = Optional.empty();
+    private boolean hasConnection;
     private boolean decided;
 
-    FirstNode(MachineContext context, Duration delay, RandomGenerator random) {
+    FirstNode(MachineContext context, NodeSetup.FirstWait wait, RandomGenerator random) {
         this.context = context;
         this.random = random;
-        this.timeoutNanos = delay.toNanos();
+        this.wait = wait;
     }
 
     /** Starts the waiting period: once this node has a network view, others can contact it. */
     void viewChanged() {
-        if (bootstrapNanos.isEmpty()) {
-            bootstrapNanos = Optional.of(context.now.nanos() + timeoutNanos);
+        if (listensSinceNanos.isEmpty()) {
+            listensSinceNanos = Optional.of(context.activeNanos());
         }
+    }
+
+    /** Extends the waiting period, because the peer may be a node of an existing cluster whose handshake is still in progress. */
+    void connectionAccepted() {
+        hasConnection = true;
     }
 
     /** Handles contact from a node at this address that belongs to a cluster of the same name. */
@@ -43,13 +49,18 @@ final class FirstNode {
     }
 
     void tick() {
-        if (!decided && deadlineNanos() - context.now.nanos() <= 0) {
+        if (!decided && listensSinceNanos.isPresent() && deadlineNanos() - context.now.nanos() <= 0) {
             decided = true;
             context.emit(new Effect.Bootstrap(BootstrapConsensus.newClusterId(random)));
         }
     }
 
+    /** Pauses of this process do not count, because it accepts no connections during them. */
     long deadlineNanos() {
-        return decided ? Long.MAX_VALUE : bootstrapNanos.orElse(Long.MAX_VALUE);
+        if (decided || listensSinceNanos.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        Duration period = hasConnection ? wait.connected() : wait.silent();
+        return listensSinceNanos.get() + period.toNanos() + context.totalDelayNanos();
     }
 }

@@ -189,8 +189,7 @@ final class LeaderDuties {
     private void recordProgress(NodeId voter) {
         NodeProgress reported = progressOf(voter);
         NodeProgress recorded = context.state.progress(voter);
-        boolean lost = !voter.equals(context.self())
-                && !context.liveness.in(NodeState.ONLINE).contains(voter);
+        boolean lost = !voter.equals(context.self()) && !context.liveness.isOnline(voter);
         boolean changed = nextProgressNanos - context.now.nanos() <= 0
                 && recorded.applied() < context.state.lastChangeIndex()
                 && context.raft.membership().voters().size() > 1;

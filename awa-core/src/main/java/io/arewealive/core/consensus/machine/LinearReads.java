@@ -147,6 +147,9 @@ final class LinearReads {
 
     /** Requests the log index for waiting reads, and fails those that have timed out. */
     void tick() {
+        if (size == 0 && asked.isEmpty()) {
+            return;
+        }
         long now = context.now.nanos();
         List<Long> timedOut = asked.entrySet().stream()
                 .filter(each -> now - each.getValue().sentNanos() > REPLY_TIMEOUT_NANOS)

@@ -63,6 +63,9 @@ final class MachineContext {
     ClusterState state;
     RaftView raft;
     Set<NodeId> view = Set.of();
+
+    /** The view without this node. */
+    List<NodeId> otherNodes = List.of();
     /** Nodes whose state changed, as observed by this node, while there was no quorum to confirm it. */
     final Set<NodeId> changedWithoutQuorum = new HashSet<>();
 
@@ -260,12 +263,17 @@ final class MachineContext {
 
     void send(NodeId to, Message message) {
         if (!excluded && (message.protocol() == Protocol.FIRST || message.protocol() <= protocol(to))) {
-            lastSentNanos.put(to, now.nanos());
+            if (!(message instanceof Message.Ping || message instanceof Message.PingReply)) {
+                lastSentNanos.put(to, now.nanos());
+            }
             effects.add(new Effect.Send(to, message));
         }
     }
 
-    /** Returns when this node last sent a message to a node; a time long ago if it never did. */
+    /**
+     * Returns when this node last sent a message to a node that replaces a heartbeat; a time long ago if it never did. Pings do not, because they
+     * would shift the heartbeats for that node to a step of their own.
+     */
     long lastSentNanos(NodeId node) {
         return lastSentNanos.getOrDefault(node, startedNanos - LONG_AGO_NANOS);
     }
@@ -273,6 +281,7 @@ final class MachineContext {
     /** Sets the nodes of the network view, and forgets the send times of all others. */
     void view(Set<NodeId> members) {
         view = members;
+        otherNodes = members.stream().filter(node -> !node.equals(self())).toList();
         lastSentNanos.keySet().retainAll(members);
     }
 

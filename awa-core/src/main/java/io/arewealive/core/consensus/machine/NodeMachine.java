@@ -39,6 +39,8 @@ public final class NodeMachine {
     /** The maximum age of a published snapshot while nothing changes: readers must see that this node is still running. */
     private static final long MAX_SNAPSHOT_AGE_NANOS = Duration.ofSeconds(1).toNanos();
 
+    private static final long MAX_SLACK_NANOS = Duration.ofMillis(200).toNanos();
+
     private final MachineContext context;
     private final RandomGenerator random;
     private RaftMachine raft;
@@ -93,8 +95,8 @@ public final class NodeMachine {
                 .map(members -> new BootstrapConsensus(context.self(), members, random, now.nanos()));
         this.firstNode = setup.arrival()
                 .first()
-                .filter(delay -> clusterId.isEmpty())
-                .map(delay -> new FirstNode(context, delay, random));
+                .filter(wait -> clusterId.isEmpty())
+                .map(wait -> new FirstNode(context, wait, random));
         this.staleVoters = new StaleVoters(context, statusPolling, recovered);
         this.duties = new LeaderDuties(context, submissions, staleVoters, random);
         this.admission = new Admission(context, submissions, duties);
@@ -153,7 +155,6 @@ public final class NodeMachine {
      */
     public List<Effect> step(List<Input> inputs, Now now, long lateNanos) {
         context.now = now;
-        context.raft = raft.view();
         applySettings();
         discovery.ifPresent(DatabaseDiscovery::updatePermission);
         inputs.forEach(this::handle);
@@ -223,9 +224,7 @@ public final class NodeMachine {
         deadline = Math.min(deadline, Math.min(joinDeadlineNanos(), gracefulLeave.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(linearReads.deadlineNanos(), leaseExpiry.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(presence.deadlineNanos(), databaseUpdates.deadlineNanos()));
-        deadline = Math.min(
-                deadline,
-                deferrableDeadlineNanos() + context.tuning.liveness().beat().toNanos() / 4);
+        deadline = Math.min(deadline, deferrableDeadlineNanos() + slackNanos());
         deadline = Math.min(deadline, twoNodeQuorum.deadlineNanos());
         deadline = Math.min(
                 deadline, discovery.map(DatabaseDiscovery::deadlineNanos).orElse(Long.MAX_VALUE));
@@ -236,13 +235,19 @@ public final class NodeMachine {
                         bootstrap.map(BootstrapConsensus::deadlineNanos).orElse(Long.MAX_VALUE));
     }
 
+    /** Returns how long deferrable work may wait. At rest, it waits for the step of the next heartbeat. */
+    private long slackNanos() {
+        long beat = context.tuning.liveness().beat().toNanos();
+        return canDeferInputs() ? Math.min(beat, MAX_SLACK_NANOS) : beat / 4;
+    }
+
     private long joinDeadlineNanos() {
         return firstNode.map(FirstNode::deadlineNanos).orElseGet(joining::deadlineNanos);
     }
 
-    /** Returns whether deferrable inputs need not wake this node: all present nodes are known to be healthy. */
+    /** Returns whether deferrable inputs need not wake this node: all present nodes are known to be healthy, and Raft waits for none. */
     public boolean canDeferInputs() {
-        return context.caughtUp && presence.areAllHealthy();
+        return context.caughtUp && !raft.awaitsReplies() && presence.areAllHealthy();
     }
 
     private long deferrableDeadlineNanos() {
@@ -303,6 +308,8 @@ public final class NodeMachine {
             joinStatus.namesUnknown(names.addresses());
         } else if (input instanceof Input.ClusterFound there) {
             firstNode.ifPresent(f -> f.clusterAt(there.address()));
+        } else if (input instanceof Input.ConnectionAccepted) {
+            firstNode.ifPresent(FirstNode::connectionAccepted);
         } else if (input instanceof Input.PromiseStored kept) {
             updateBootstrap(f -> f.promiseStored(kept.number()));
         } else if (input instanceof Input.Bootstrapped founded) {
@@ -504,6 +511,7 @@ public final class NodeMachine {
         context.emit(new Effect.LogLine(
                 Severity.INFO, "uses id=" + id + ", which was reserved for its name, instead of id=" + context.self()));
         context.setup = context.setup.renamed(id);
+        context.view(context.view);
         restart(RecoveredState.empty());
         joining.renamed();
         context.changedNow();

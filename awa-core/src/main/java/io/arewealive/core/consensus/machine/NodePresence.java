@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Tracks which nodes are present, as observed by this node, and passes changes on to the replicated log and the event stream. Also sends this
@@ -51,12 +50,11 @@ final class NodePresence {
         if (!maySendHeartbeats()) {
             return now + every;
         }
-        return sendsHeartbeatsToAll
-                ? now
-                : otherNodes()
-                        .mapToLong(context::lastSentNanos)
-                        .map(spoken -> spoken + every)
-                        .reduce(now + every, Math::min);
+        long oldest = now;
+        for (NodeId node : context.otherNodes) {
+            oldest = Math.min(oldest, context.lastSentNanos(node));
+        }
+        return sendsHeartbeatsToAll ? now : oldest + every;
     }
 
     /** Returns the number of state changes of nodes so far. */
@@ -210,8 +208,7 @@ final class NodePresence {
     void reportReachable() {
         Set<NodeId> online = new HashSet<>(context.liveness.in(NodeState.ONLINE));
         if (online.isEmpty()) {
-            online.addAll(context.view);
-            online.remove(context.self());
+            online.addAll(context.otherNodes);
         }
         if (context.inCluster) {
             context.raft(new RaftInput.Reachable(List.copyOf(online)));
@@ -249,17 +246,20 @@ final class NodePresence {
     }
 
     /**
-     * Sends a heartbeat to nodes that have received nothing from this node for three quarters of a heartbeat interval. This node is awake anyway,
-     * and any of its messages serves as a heartbeat.
+     * Sends a heartbeat to nodes that have received nothing from this node for most of a heartbeat interval. This node is awake anyway,
+     * and its other messages serve as heartbeats.
      */
     void sendHeartbeats() {
         if (!maySendHeartbeats()) {
             return;
         }
-        long enough = context.tuning.liveness().beat().toNanos() * 3 / 4;
-        List<NodeId> due = otherNodes()
-                .filter(node -> sendsHeartbeatsToAll || context.now.nanos() - context.lastSentNanos(node) >= enough)
-                .toList();
+        long enough = context.tuning.liveness().beat().toNanos() * 17 / 20;
+        List<NodeId> due = new ArrayList<>();
+        for (NodeId node : context.otherNodes) {
+            if (sendsHeartbeatsToAll || context.now.nanos() - context.lastSentNanos(node) >= enough) {
+                due.add(node);
+            }
+        }
         if (!due.isEmpty()) {
             var beat = new Message.Heartbeat(statusPolling.ownFacts());
             due.forEach(node -> context.send(node, beat));
@@ -269,14 +269,15 @@ final class NodePresence {
 
     /** Returns whether all present nodes are known to be healthy. Their next heartbeats then contain nothing urgent. */
     boolean areAllHealthy() {
-        return maySendHeartbeats() && otherNodes().allMatch(this::isHealthy);
+        for (NodeId node : context.otherNodes) {
+            if (!isHealthy(node)) {
+                return false;
+            }
+        }
+        return maySendHeartbeats();
     }
 
     private boolean maySendHeartbeats() {
         return context.inCluster && !context.leaving;
-    }
-
-    private Stream<NodeId> otherNodes() {
-        return context.view.stream().filter(node -> !node.equals(context.self()));
     }
 }

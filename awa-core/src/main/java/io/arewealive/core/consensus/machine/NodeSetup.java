@@ -74,11 +74,19 @@ public record NodeSetup(
     public record Arrival(
             boolean replace,
             Optional<BootstrapMembers> bootstrapMembers,
-            Optional<Duration> first,
+            Optional<FirstWait> first,
             Optional<DiscoverySetup> discovery) {
         /** Joins an existing cluster as a new node. */
         public static final Arrival PLAIN = new Arrival(false, Optional.empty(), Optional.empty(), Optional.empty());
     }
+
+    /**
+     * How long a first node waits for contact from an existing cluster.
+     *
+     * @param silent if no peer connects
+     * @param connected if one does, which then needs time to identify itself
+     */
+    public record FirstWait(Duration silent, Duration connected) {}
 
     /**
      * When a snapshot is due: as soon as one of the two limits is reached.

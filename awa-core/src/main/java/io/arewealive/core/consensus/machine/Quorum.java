@@ -2,7 +2,7 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.NodeState;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -32,14 +32,13 @@ final class Quorum {
     }
 
     private boolean isMajority(Set<NodeId> voters) {
-        return !voters.isEmpty() && reachable(voters).size() > voters.size() / 2;
+        return reachable(voters).size() > voters.size() / 2;
     }
 
     private List<NodeId> reachable(Collection<NodeId> voters) {
-        Set<NodeId> online = context.liveness.in(NodeState.ONLINE);
-        return voters.stream()
-                .filter(id -> id.equals(context.self()) || online.contains(id))
-                .toList();
+        List<NodeId> reachable = new ArrayList<>(voters);
+        reachable.removeIf(id -> !id.equals(context.self()) && !context.liveness.isOnline(id));
+        return reachable;
     }
 
     /** Returns what is missing and what to do, for a client whose command was not written. */

@@ -157,7 +157,11 @@ final class StatusPolling {
     }
 
     long deadlineNanos() {
-        return rounds.stream().mapToLong(this::nextPoll).reduce(Long.MAX_VALUE, Math::min);
+        long deadline = Long.MAX_VALUE;
+        for (Round round : rounds) {
+            deadline = Math.min(deadline, nextPoll(round));
+        }
+        return deadline;
     }
 
     /** Returns when the next periodic requests are due. */

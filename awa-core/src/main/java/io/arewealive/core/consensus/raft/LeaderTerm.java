@@ -46,6 +46,16 @@ final class LeaderTerm {
         return Math.min(nextHeartbeat, transfer.deadline());
     }
 
+    /** Returns whether a reply of a voter can lead to more than the knowledge that it is alive. */
+    boolean awaitsReplies() {
+        for (FollowerProgress follower : followers.values()) {
+            if (follower.matched() < replica.log.lastIndex()) {
+                return true;
+            }
+        }
+        return reads.size() > 0 || !departing.isEmpty() || transfer.isUnderWay();
+    }
+
     void propose(RaftInput.Propose proposal) {
         if (isFull()) {
             drop(proposal.token(), RaftEffect.Dropped.Reason.BUSY);

@@ -19,6 +19,12 @@ import java.util.random.RandomGenerator;
  */
 public final class RaftMachine {
 
+    /**
+     * The commit index is written with the next entries, or alone after this many heartbeat intervals. That is longer than the interval of lease
+     * renewals, so that each of them costs one disk sync instead of two.
+     */
+    private static final int COMMIT_HINT_HEARTBEATS = 3;
+
     private record ReportedState(RaftRole role, long term, Optional<NodeId> leader) {}
 
     private final Replica replica;
@@ -78,6 +84,11 @@ public final class RaftMachine {
         }
         long deadline = Math.min(pullServer.deadline(), wantsToPull() ? puller.deadline() : TimingNanos.NEVER);
         return Math.min(deadline, leadership.map(LeaderTerm::deadline).orElseGet(election::deadline));
+    }
+
+    /** Returns whether this node is a leader that waits for replies to entries or reads. Replies to mere heartbeats are not urgent. */
+    public boolean awaitsReplies() {
+        return leadership.isPresent() && leadership.get().awaitsReplies();
     }
 
     /** Returns the current state. */
@@ -404,7 +415,7 @@ public final class RaftMachine {
         replica.journal.flush(replica.commit());
         if (!replica.journal.isIdle()) {
             lastWrite = replica.now;
-        } else if (replica.now - lastWrite >= replica.timingNanos.heartbeat()) {
+        } else if (replica.now - lastWrite >= COMMIT_HINT_HEARTBEATS * replica.timingNanos.heartbeat()) {
             replica.journal.flushCommit(replica.commit());
         }
     }

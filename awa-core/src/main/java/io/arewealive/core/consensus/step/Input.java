@@ -4,6 +4,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.RaftMessage;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
 import io.arewealive.core.consensus.state.Command;
@@ -37,7 +38,9 @@ public sealed interface Input {
 
         @Override
         public boolean isDeferrable() {
-            return message.withoutEpoch() instanceof Message.Heartbeat;
+            Message plain = message.withoutEpoch();
+            return plain instanceof Message.Heartbeat
+                    || (plain instanceof Message.Raft raft && raft.message() instanceof RaftMessage.AppendReply);
         }
     }
 
@@ -76,6 +79,9 @@ public sealed interface Input {
 
     /** A node at this address belongs to a cluster of the configured name, while this node belongs to none. */
     record ClusterFound(String address) implements Input {}
+
+    /** A peer that is not known yet has connected to this node, which belongs to no cluster. */
+    record ConnectionAccepted() implements Input {}
 
     /** The promise of this node is on disk. */
     record PromiseStored(long number) implements Input {}

@@ -22,6 +22,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How nodes join a cluster, which id they get, and which nodes are rejected. */
@@ -92,6 +93,28 @@ class ArrivalTest {
         var again = cluster.join(named(5, "n1", 7801), true);
         cluster.settle(SOON, 2, 3, 5);
         assertEquals(Optional.of(LocalCluster.CLUSTER), again.clusterId, "the remedy helps");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 0, 500", "0, 0, 2000", "450, 0, 2000", "-1, 3000, 3000"})
+    @Tag("A4")
+    void firstNodeWaitsLongerAfterConnectionOrOwnPause(long connectedAtMillis, long pausedMillis, long waitMillis) {
+        var wait = new NodeSetup.FirstWait(Duration.ofMillis(500), Duration.ofSeconds(2));
+        var first = cluster.startFirst(named(1, "n1", 7801), wait);
+        long elapsed = Math.max(10, connectedAtMillis);
+        cluster.run(Duration.ofMillis(elapsed));
+        if (connectedAtMillis >= 0) {
+            cluster.deliver(first, new Input.ConnectionAccepted());
+        }
+        first.frozen = true;
+        cluster.run(Duration.ofMillis(pausedMillis));
+        first.frozen = false;
+
+        cluster.run(Duration.ofMillis(pausedMillis == 0 ? waitMillis - elapsed - 20 : 200));
+        assertTrue(first.clusterId.isEmpty(), "bootstrapped too early");
+
+        cluster.run(Duration.ofMillis(pausedMillis == 0 ? 100 : 400));
+        assertTrue(first.clusterId.isPresent());
     }
 
     @Test

@@ -173,7 +173,7 @@ final class LocalCluster {
         BootstrapPromise promise = BootstrapPromise.NONE;
         boolean replace;
         /** How long the node waits for contact before it bootstraps the cluster, if it is configured as the first one. */
-        Optional<Duration> first = Optional.empty();
+        Optional<NodeSetup.FirstWait> first = Optional.empty();
 
         boolean outdated;
         long committedIndex;
@@ -337,10 +337,14 @@ final class LocalCluster {
 
     /** Starts a node with an empty disk that is configured as the first one of its cluster and waits this long for contact. */
     Host startFirst(Node self, Duration maxWait) {
-        return join(self, false, Optional.of(maxWait));
+        return startFirst(self, new NodeSetup.FirstWait(maxWait, maxWait));
     }
 
-    private Host join(Node self, boolean replace, Optional<Duration> first) {
+    Host startFirst(Node self, NodeSetup.FirstWait wait) {
+        return join(self, false, Optional.of(wait));
+    }
+
+    private Host join(Node self, boolean replace, Optional<NodeSetup.FirstWait> first) {
         var host = new Host(self.id(), self, disks.get());
         host.replace = replace;
         host.first = first;

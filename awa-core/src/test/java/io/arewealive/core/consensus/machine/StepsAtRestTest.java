@@ -2,8 +2,14 @@ package io.arewealive.core.consensus.machine;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,13 +21,7 @@ class StepsAtRestTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 12})
     void heartbeatsOfManyNodesCauseFewSteps(int count) {
-        var cluster = new LocalCluster(count);
-        for (int number = 1; number <= count; number++) {
-            cluster.start(number, number == 1);
-            cluster.settle(
-                    Duration.ofSeconds(10), IntStream.rangeClosed(1, number).toArray());
-        }
-        cluster.run(Duration.ofSeconds(10));
+        var cluster = idleCluster(count);
         cluster.hosts.values().forEach(host -> host.stepCount = host.snapshotCount = 0);
 
         cluster.run(Duration.ofSeconds(SECONDS));
@@ -33,5 +33,46 @@ class StepsAtRestTest {
             assertTrue(host.stepCount <= (25L + (long) perNode * count) * SECONDS, description);
             assertTrue(host.snapshotCount <= SECONDS + 1, description);
         }
+    }
+
+    /** One step for each round of heartbeats, and those for the pings of the others and their replies. */
+    @Test
+    void repliesToHeartbeatsDoNotWakeTheLeader() {
+        var cluster = idleCluster(3);
+        cluster.host(1).stepCount = 0;
+
+        cluster.run(Duration.ofSeconds(SECONDS));
+
+        long rounds = Duration.ofSeconds(SECONDS).dividedBy(LocalCluster.RAFT.heartbeat());
+        assertTrue(cluster.host(1).stepCount <= rounds + 3 * SECONDS, cluster.host(1).stepCount + " steps");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10, 30, 60, 90})
+    void writesAndReadsDoNotWaitForTheNextHeartbeat(int phaseMillis) {
+        var cluster = idleCluster(3);
+        cluster.run(Duration.ofMillis(phaseMillis));
+        long timeout = Duration.ofSeconds(5).toNanos();
+        var write = new Command.Write(new KvWrite.Unset("key"));
+        for (LongFunction<Input> request : List.<LongFunction<Input>>of(
+                token -> new Input.ReadKey(token, "key", timeout),
+                token -> new Input.Submit(token, cluster.newCommandId(1), "operator", write, timeout))) {
+            long token = cluster.request(1, request);
+
+            cluster.run(Duration.ofMillis(20));
+
+            assertTrue(cluster.host(1).answers.containsKey(token), "request " + token);
+        }
+    }
+
+    private static LocalCluster idleCluster(int count) {
+        var cluster = new LocalCluster(count);
+        for (int number = 1; number <= count; number++) {
+            cluster.start(number, number == 1);
+            cluster.settle(
+                    Duration.ofSeconds(10), IntStream.rangeClosed(1, number).toArray());
+        }
+        cluster.run(Duration.ofSeconds(10));
+        return cluster;
     }
 }

@@ -4,7 +4,6 @@ import static io.arewealive.core.consensus.raft.OneMachine.command;
 import static io.arewealive.core.consensus.raft.OneMachine.effects;
 import static io.arewealive.core.consensus.raft.OneMachine.sent;
 import static io.arewealive.core.consensus.raft.OneMachine.voter;
-import static io.arewealive.core.consensus.raft.SimCluster.MILLI;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -179,11 +178,16 @@ class ReplicationTest {
         var leader = new OneMachine(0, voter(0)).becomeLeader();
         leader.run(proposals(1, 3));
 
-        leader.advance(200 * MILLI);
+        long heartbeat = OneMachine.TIMING.heartbeat().toNanos();
+
+        leader.advance(3 * heartbeat - 1);
+        var early = effects(leader.run(new RaftInput.Tick()), RaftEffect.Persist.class);
+        leader.advance(1);
         var quiet = effects(leader.run(new RaftInput.Tick()), RaftEffect.Persist.class);
-        leader.advance(200 * MILLI);
+        leader.advance(3 * heartbeat);
         var quieter = effects(leader.run(new RaftInput.Tick()), RaftEffect.Persist.class);
 
+        assertEquals(List.of(), early, "the next lease renewal would take it along");
         assertEquals(List.of(5L), quiet.stream().map(RaftEffect.Persist::commit).toList());
         assertEquals(List.of(), quieter);
     }

@@ -1,0 +1,59 @@
+package io.arewealive.core.network;
+
+import io.arewealive.core.base.values.BoundedMap;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jgroups.PhysicalAddress;
+
+/**
+ * Selects the former members that are contacted several times a second. A node that has lost its data and is started as the first node knows
+ * no address, so it learns of its cluster only from these calls, and waits for them before it bootstraps another one. Thread-safe.
+ */
+final class AbsentNodes {
+
+    /** How long an address is called after it was last that of a member, or was last found in the node table or the settings. */
+    static final Duration RETENTION = Duration.ofMinutes(5);
+
+    /** Limits the calls after the loss of many nodes. The periodic search reaches the others. */
+    static final int MAX_CALLED = 16;
+
+    private static final int MAX_ENTRIES = 512;
+
+    private final LongSupplier nanos;
+    private final Map<PhysicalAddress, Member> members = new BoundedMap<>(MAX_ENTRIES);
+
+    /** When an address was last in a view, and when it was last in a view or configured. */
+    private record Member(long seenNanos, long expectedNanos) {}
+
+    AbsentNodes(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** Records the addresses of the other members of the view. */
+    synchronized void seen(Collection<PhysicalAddress> addresses) {
+        long now = nanos.getAsLong();
+        addresses.forEach(address -> members.put(address, new Member(now, now)));
+    }
+
+    /** Records that an address is still in the node table or the settings. It is called only if it has been that of a member. */
+    synchronized void configured(PhysicalAddress address) {
+        members.computeIfPresent(address, (unused, member) -> new Member(member.seenNanos(), nanos.getAsLong()));
+    }
+
+    /** Returns the addresses to call now, those that were lost last first. */
+    synchronized List<PhysicalAddress> toCall(Predicate<PhysicalAddress> isConnected) {
+        long now = nanos.getAsLong();
+        return members.entrySet().stream()
+                .filter(entry -> now - entry.getValue().expectedNanos() < RETENTION.toNanos())
+                .filter(entry -> !isConnected.test(entry.getKey()))
+                .sorted(Comparator.comparingLong(entry -> now - entry.getValue().seenNanos()))
+                .limit(MAX_CALLED)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}
