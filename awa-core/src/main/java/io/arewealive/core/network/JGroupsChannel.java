@@ -178,7 +178,7 @@ public final class JGroupsChannel implements Channel {
     }
 
     /** For tests: accepts frames and JGroups messages only from these nodes. */
-    void acceptOnly(Predicate<NodeId> nodes) {
+    public void acceptOnly(Predicate<NodeId> nodes) {
         if (link instanceof ManagedChannel own) {
             own.acceptOnly(address -> NodeAddress.of(address)
                     .map(NodeAddress::node)

@@ -279,6 +279,9 @@ final class NodeAssembly {
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
         statusAssembler.setSources(controllers.leaderships()::drivers, controllers.leaderships()::scheduleConflicts);
         onSnapshot = controllers::snapshotChanged;
+        plan.resource(TestHooks.class)
+                .ifPresent(hooks -> hooks.attach(
+                        loop, failure -> loopFailed(failure, snapshots, channel), controllers.leaderships()));
         var sources = new CoreCluster.Sources(
                 snapshots,
                 statusAssembler,
@@ -411,6 +414,7 @@ final class NodeAssembly {
                 random,
                 threads);
         onChannel.accept(data.identity().node(), channel);
+        plan.resource(TestHooks.class).ifPresent(hooks -> hooks.attach(threads, channel));
         if (isOn("awa.jmx.jgroups") && isOn("awa.jmx.enabled")) {
             channel.registerMBeans(
                     plan.resource(MBeanServer.class).orElseGet(ManagementFactory::getPlatformMBeanServer));

@@ -56,6 +56,11 @@ public final class Threads implements AutoCloseable {
         return node;
     }
 
+    /** Returns whether a thread belongs to this node. */
+    public boolean owns(Thread thread) {
+        return thread instanceof NodeThread own && own.owner() == this;
+    }
+
     /** Starts to write log lines. */
     public void start() {
         writer.start();

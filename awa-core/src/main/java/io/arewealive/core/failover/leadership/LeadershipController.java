@@ -134,6 +134,21 @@ public final class LeadershipController implements Failover, AutoCloseable {
         }
     }
 
+    /** Runs an action after all earlier registrations have taken effect, and then evaluates the rules with the current time. Thread-safe. */
+    public synchronized void evaluateAfter(Runnable action) {
+        if (started) {
+            submit(action);
+        } else {
+            action.run();
+        }
+    }
+
+    /** Stops all leader tasks and ends the thread, so that {@link #close} does not wait for writes of a node that a test has crashed. */
+    public void abandon() {
+        participations.values().forEach(Participation::close);
+        evaluateAfter(thread::interrupt);
+    }
+
     /** Called on the event loop's thread when a new snapshot of the node has been published. */
     public void snapshotChanged() {
         if (waitsForTurn) {
