@@ -121,6 +121,11 @@
         <artifactId>awa-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.arewealive</groupId>
+        <artifactId>awa-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
 
       <dependency>
         <groupId>org.jgroups</groupId>

@@ -20,5 +20,6 @@
     <module>awa-bom</module>
     <module>awa-shedlock</module>
     <module>awa-spring-boot-starter</module>
+    <module>awa-test</module>
   </modules>
 </project>

@@ -48,6 +48,11 @@
         <artifactId>awa-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.arewealive</groupId>
+        <artifactId>awa-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

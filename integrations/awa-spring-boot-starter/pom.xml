@@ -61,6 +61,11 @@
       <artifactId>hsqldb</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.arewealive</groupId>
+      <artifactId>awa-test</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Built first, because HostApplicationIT imports it. -->
     <dependency>
       <groupId>io.arewealive</groupId>

@@ -1,0 +1,305 @@
+package io.arewealive.test;
+
+import io.arewealive.Awa;
+import io.arewealive.Cluster;
+import io.arewealive.ask.Questions;
+import io.arewealive.check.Checks;
+import io.arewealive.config.Settings;
+import io.arewealive.event.AwaListener;
+import io.arewealive.event.EventStream;
+import io.arewealive.event.Events;
+import io.arewealive.exec.Exec;
+import io.arewealive.failover.Failover;
+import io.arewealive.failover.Packages;
+import io.arewealive.heartbeat.Heartbeat;
+import io.arewealive.kv.KeyValue;
+import io.arewealive.log.Log;
+import io.arewealive.maintenance.Maintenance;
+import io.arewealive.node.NodeId;
+import io.arewealive.node.NodeTable;
+import io.arewealive.part.Registration;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Section;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * An {@link Awa} for unit tests: one node without sockets or files, whose clock, leaderships and quorum the test controls. Thread-safe.
+ *
+ * <pre>{@code
+ * try (var awa = new InMemoryAwa()) {
+ *     awa.failover().schedule("report", Schedule.cron("0 2 * * *", ZoneOffset.UTC), reports::add);
+ *     awa.advanceClock(Duration.ofDays(2));
+ *     assertEquals(2, reports.size());
+ * }
+ * }</pre>
+ *
+ * <p>It supports leaderships, schedules, locks, the key-value store, the status, listeners and questions. Everything else throws
+ * {@link UnsupportedOperationException}. The node has a quorum, and wins every election at once, until the test decides otherwise.
+ *
+ * <p>Listeners and watches are called one at a time, by the thread that caused the change, and must not block. Jobs and leader tasks have
+ * threads of their own. The methods that control the node return when listeners have been called, due jobs have ended, and interrupted
+ * leader tasks have ended; they throw {@link IllegalStateException} if one of these takes more than 30 s. They do not wait for a leader
+ * task to begin. Timeouts, such as that of {@link Failover#awaitLock}, are real time.
+ */
+public final class InMemoryAwa implements Awa {
+
+    /** The name of this node. */
+    public static final String NODE = "this-node";
+
+    /** The name of the leader after {@link #loseLeadership}. It is not among the nodes of the status. */
+    public static final String OTHER_NODE = "other-node";
+
+    static final String NO_QUORUM = "the test has called loseQuorum()";
+
+    private static final long DEFAULT_START_SECONDS = 1_767_225_600;
+
+    private final NodeContext node;
+    private final TaskThreads threads;
+    private final EventListeners listeners;
+    private final Leases leases;
+    private final Jobs jobs;
+    private final InMemoryFailover failover;
+    private final KeyValue keyValue;
+    private final Questions questions = new InMemoryQuestions();
+    private final StatusReport report;
+
+    /** Creates a node whose clock stands at 2026-01-01T00:00:00Z. */
+    public InMemoryAwa() {
+        this(Instant.ofEpochSecond(DEFAULT_START_SECONDS));
+    }
+
+    /** Creates a node whose clock stands at this time. */
+    public InMemoryAwa(Instant start) {
+        node = new NodeContext(Objects.requireNonNull(start, "start"));
+        threads = new TaskThreads(node);
+        listeners = new EventListeners(node);
+        leases = new Leases(node);
+        jobs = new Jobs(node, threads);
+        failover = new InMemoryFailover(node, threads, listeners, jobs, new Locks(node, leases));
+        keyValue = new InMemoryKeyValue(node, leases);
+        report = new StatusReport(node, new NodeId(new UUID(0, 1)), start);
+    }
+
+    /** Returns the clock of this node in UTC, for the application under test. Only {@link #advanceClock} moves it. */
+    public Clock clock() {
+        return node.clock.withZone(ZoneOffset.UTC);
+    }
+
+    /**
+     * Lets this time pass. The clock stops at each due time of a job and at each expiry of a lease or lock, in their order, and continues
+     * when the job has ended.
+     *
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public void advanceClock(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("the clock cannot be advanced by " + time
+                    + ", because it never goes back; pass an earlier start to the constructor");
+        }
+        node.requireOpen();
+        Instant target = node.clock.instant().plus(time);
+        do {
+            threads.awaitIdle();
+        } while (node.compute(() -> node.clock.stepTowards(target)));
+    }
+
+    /**
+     * Makes {@link #OTHER_NODE} the leader until {@link #regainLeadership} is called. This may precede the application's candidacy, which
+     * then begins as a follower.
+     */
+    public void loseLeadership(String name) {
+        control(() -> failover.election(name).setHeldElsewhere(true));
+    }
+
+    /**
+     * Withdraws {@link #OTHER_NODE}. This node becomes the leader with a greater token, if it is a candidate and has a quorum.
+     *
+     * @throws IllegalStateException if {@link #loseLeadership} has not been called for this name
+     */
+    public void regainLeadership(String name) {
+        control(() -> {
+            Election election = failover.election(name);
+            if (!election.isHeldElsewhere()) {
+                throw new IllegalStateException(
+                        "no other node holds the leadership " + name + "; call loseLeadership first");
+            }
+            election.setHeldElsewhere(false);
+        });
+    }
+
+    /**
+     * Lets another node hold a lock until the result is closed, however far the clock advances.
+     *
+     * @throws IllegalStateException if the lock is already held
+     */
+    public Registration holdLockElsewhere(String name) {
+        return node.compute(() -> failover.holdLockElsewhere(name));
+    }
+
+    /**
+     * Takes the quorum away. All leaderships are lost; writes, linearizable reads and new locks fail; no job starts, and no lease expires.
+     * Idempotent.
+     */
+    public void loseQuorum() {
+        control(() -> setQuorum(false));
+    }
+
+    /** Restores the quorum. Leaders are elected, jobs make up for missed due times, and each lease has its full time again. Idempotent. */
+    public void regainQuorum() {
+        control(() -> setQuorum(true));
+    }
+
+    /** Returns what leader tasks, jobs and listeners have thrown, oldest first. Like a real node, this one logs it and continues. */
+    public List<Throwable> failures() {
+        return node.failures();
+    }
+
+    private void setQuorum(boolean quorum) {
+        node.requireOpen();
+        if (node.hasQuorum() != quorum) {
+            node.setQuorum(quorum);
+            listeners.quorumChanged(quorum);
+            failover.elections().forEach(Election::decide);
+            if (quorum) {
+                leases.renewAll();
+                jobs.startMissed();
+            }
+        }
+    }
+
+    private void control(Runnable change) {
+        node.change(change);
+        threads.awaitIdle();
+    }
+
+    /** Interrupts leader tasks and jobs, and waits until their threads have ended. Idempotent. */
+    @Override
+    public void close() {
+        control(() -> {
+            node.close();
+            failover.elections().forEach(Election::withdraw);
+            jobs.close();
+        });
+    }
+
+    @Override
+    public NodeId id() {
+        return report.id();
+    }
+
+    @Override
+    public Failover failover() {
+        return failover;
+    }
+
+    @Override
+    public KeyValue keyValue() {
+        return keyValue;
+    }
+
+    @Override
+    public Questions questions() {
+        return questions;
+    }
+
+    @Override
+    public ClusterStatus status() {
+        return node.read(() -> report.create()
+                .with(Section.LEADERSHIPS, failover.leaderships())
+                .with(Section.SCHEDULES, jobs.status()));
+    }
+
+    @Override
+    public ClusterStatus askStatus(Duration timeout) {
+        return status();
+    }
+
+    @Override
+    public void addListener(AwaListener listener, Set<EventStream> streams) {
+        Objects.requireNonNull(listener, "listener");
+        node.change(() -> listeners.add(listener, streams));
+    }
+
+    @Override
+    public void removeListener(AwaListener listener) {
+        node.change(() -> listeners.remove(listener));
+    }
+
+    @Override
+    public boolean awaitJoined(Duration timeout) {
+        return true;
+    }
+
+    @Override
+    public Optional<String> refusal() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Heartbeat heartbeat() {
+        throw unsupported("heartbeat()");
+    }
+
+    @Override
+    public NodeTable nodes() {
+        throw unsupported("nodes()");
+    }
+
+    @Override
+    public Log log() {
+        throw unsupported("log()");
+    }
+
+    @Override
+    public Events events() {
+        throw unsupported("events()");
+    }
+
+    @Override
+    public Maintenance maintenance() {
+        throw unsupported("maintenance()");
+    }
+
+    @Override
+    public Packages packages() {
+        throw unsupported("packages()");
+    }
+
+    @Override
+    public Settings settings() {
+        throw unsupported("settings()");
+    }
+
+    @Override
+    public Exec exec() {
+        throw unsupported("exec()");
+    }
+
+    @Override
+    public Checks checks() {
+        throw unsupported("checks()");
+    }
+
+    @Override
+    public String command(String json) {
+        throw unsupported("command()");
+    }
+
+    @Override
+    public Cluster by(String author) {
+        throw unsupported("by()");
+    }
+
+    static UnsupportedOperationException unsupported(String what) {
+        return new UnsupportedOperationException("InMemoryAwa does not support " + what
+                + "; test this on real nodes with the JUnit extension AwaCluster of io.arewealive:awa-junit");
+    }
+}

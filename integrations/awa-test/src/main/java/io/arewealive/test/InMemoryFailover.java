@@ -1,0 +1,115 @@
+package io.arewealive.test;
+
+import io.arewealive.failover.Attendance;
+import io.arewealive.failover.ClusterLock;
+import io.arewealive.failover.Driver;
+import io.arewealive.failover.DriverStatus;
+import io.arewealive.failover.Failover;
+import io.arewealive.failover.Leadership;
+import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.failover.LockAttempt;
+import io.arewealive.failover.Schedule;
+import io.arewealive.failover.ScheduledTask;
+import io.arewealive.part.Registration;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Leaderships, schedules and locks of an in-memory node. Callers of the methods beyond {@link Failover} hold the node's monitor. */
+final class InMemoryFailover implements Failover {
+
+    private final NodeContext node;
+    private final TaskThreads threads;
+    private final EventListeners events;
+    private final Jobs jobs;
+    private final Locks locks;
+    private final Map<String, Election> elections = new TreeMap<>();
+
+    InMemoryFailover(NodeContext node, TaskThreads threads, EventListeners events, Jobs jobs, Locks locks) {
+        this.node = node;
+        this.threads = threads;
+        this.events = events;
+        this.jobs = jobs;
+        this.locks = locks;
+    }
+
+    @Override
+    public Leadership leadership(String name, LeadershipOptions options) {
+        Objects.requireNonNull(options, "options");
+        return node.compute(() -> election(name).join());
+    }
+
+    @Override
+    public Optional<String> leaderOf(String name) {
+        requireName(name);
+        return node.read(() -> Optional.ofNullable(elections.get(name)).flatMap(Election::leaderName));
+    }
+
+    @Override
+    public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
+        Objects.requireNonNull(task, "task");
+        return node.compute(() -> jobs.register(checked(name), schedule, task));
+    }
+
+    @Override
+    public Optional<ClusterLock> tryLock(String name, Duration atMost) {
+        return attemptLock(name, atMost).acquired();
+    }
+
+    @Override
+    public LockAttempt attemptLock(String name, Duration atMost) {
+        return node.compute(() -> locks.attempt(checked(name), atMost));
+    }
+
+    @Override
+    public Registration addDriver(String name, String leadership, Driver driver) {
+        throw InMemoryAwa.unsupported("failover().addDriver()");
+    }
+
+    @Override
+    public Attendance attend(DriverStatus status, Duration stop, Duration wait) {
+        throw InMemoryAwa.unsupported("failover().attend()");
+    }
+
+    @Override
+    public void dismiss(String driver) {
+        throw InMemoryAwa.unsupported("failover().dismiss()");
+    }
+
+    Registration holdLockElsewhere(String name) {
+        return locks.holdElsewhere(checked(name));
+    }
+
+    Election election(String name) {
+        return elections.computeIfAbsent(checked(name), key -> new Election(key, node, threads, events));
+    }
+
+    Collection<Election> elections() {
+        return elections.values();
+    }
+
+    List<LeadershipStatus> leaderships() {
+        return elections.values().stream()
+                .flatMap(election -> election.status().stream())
+                .toList();
+    }
+
+    /** Checks the name, and that the node is open. */
+    private String checked(String name) {
+        requireName(name);
+        node.requireOpen();
+        return name;
+    }
+
+    private static void requireName(String name) {
+        if (!Objects.requireNonNull(name, "name").matches("(?!-|\\.{1,2}$)[A-Za-z0-9._-]{1,64}")) {
+            throw new IllegalArgumentException("\"" + name + "\" is not a valid name: use 1 to 64 letters, digits,"
+                    + " '.', '_' and '-', not beginning with '-', and not '.' or '..'");
+        }
+    }
+}

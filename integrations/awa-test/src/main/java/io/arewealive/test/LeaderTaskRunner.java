@@ -1,0 +1,69 @@
+package io.arewealive.test;
+
+import io.arewealive.failover.LeaderTask;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Runs one leader task while this node is the leader. Callers hold the node's monitor. */
+final class LeaderTaskRunner {
+
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
+
+    private final String name;
+    private final LeaderTask task;
+    private final NodeContext node;
+    private final TaskThreads threads;
+    private final Consumer<Duration> resign;
+    private Optional<Thread> thread = Optional.empty();
+    private long currentToken;
+    private Duration retryDelay = FIRST_RETRY_DELAY;
+
+    /** @param resign gives the leadership up for the given time */
+    LeaderTaskRunner(String name, LeaderTask task, NodeContext node, TaskThreads threads, Consumer<Duration> resign) {
+        this.name = name;
+        this.task = task;
+        this.node = node;
+        this.threads = threads;
+        this.resign = resign;
+    }
+
+    /** Starts the task with this fencing token, or interrupts it if the token is 0. */
+    void setToken(long token) {
+        currentToken = token;
+        Optional<Thread> previous = thread;
+        if (token != 0) {
+            thread = Optional.of(threads.start(name, () -> run(token, previous)));
+        } else if (previous.isPresent()) {
+            threads.expectEnd(previous.get());
+            previous.get().interrupt();
+        }
+    }
+
+    private void run(long token, Optional<Thread> previous) {
+        try {
+            if (previous.isPresent()) {
+                TaskThreads.join(previous.get()); // Leadership.resign does not wait for it
+            }
+            task.run(token);
+            node.change(() -> retryDelay = FIRST_RETRY_DELAY);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Throwable e) {
+            if (node.read(() -> token == currentToken)) {
+                node.failed("the task of " + name, e);
+                node.change(() -> retryLater(token));
+            }
+        }
+    }
+
+    private void retryLater(long token) {
+        if (token == currentToken) {
+            resign.accept(retryDelay);
+            Thread.interrupted(); // this thread has interrupted itself, and now notifies the listeners
+            Duration doubled = retryDelay.multipliedBy(2);
+            retryDelay = doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.arewealive.test;
+
+import io.arewealive.failover.ClusterLock;
+import io.arewealive.failover.LockAttempt;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.part.Registration;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The locks of an in-memory node. Callers hold the node's monitor; the objects that they receive are thread-safe. */
+final class Locks {
+
+    private final NodeContext node;
+    private final Leases leases;
+    private final Map<String, Object> holders = new HashMap<>();
+
+    Locks(NodeContext node, Leases leases) {
+        this.node = node;
+        this.leases = leases;
+    }
+
+    LockAttempt attempt(String name, Duration atMost) {
+        Duration timeToLive = validated(atMost);
+        if (!node.hasQuorum()) {
+            return new LockAttempt.Unavailable("no quorum, nothing was written: " + InMemoryAwa.NO_QUORUM);
+        }
+        if (holders.containsKey(name)) {
+            return new LockAttempt.LockedElsewhere();
+        }
+        var lock = new HeldLock(name, timeToLive);
+        holders.put(name, lock);
+        return new LockAttempt.Acquired(lock);
+    }
+
+    Registration holdElsewhere(String name) {
+        var holder = new Object();
+        if (holders.putIfAbsent(name, holder) != null) {
+            throw new IllegalStateException(
+                    "the lock " + name
+                            + " is already held, and a lock has only one holder; close it, or advance the clock until it expires");
+        }
+        return () -> node.change(() -> holders.remove(name, holder));
+    }
+
+    /** The time of a lock has the limits of a lease. */
+    private static Duration validated(Duration time) {
+        return new KvWrite.Grant(time).timeToLive();
+    }
+
+    private final class HeldLock implements ClusterLock {
+
+        private final String name;
+        private final long token;
+        private long lease;
+        private Instant trustedUntil;
+        private boolean isClosed;
+
+        HeldLock(String name, Duration atMost) {
+            this.name = name;
+            this.trustedUntil = trustedUntil(atMost);
+            replaceLease(atMost);
+            this.token = lease;
+        }
+
+        @Override
+        public long token() {
+            return token;
+        }
+
+        @Override
+        public boolean isHeld() {
+            return node.read(() -> !isClosed && node.clock.instant().isBefore(trustedUntil));
+        }
+
+        @Override
+        public boolean extend(Duration atMost) {
+            return node.compute(() -> {
+                Instant until = trustedUntil(validated(atMost));
+                if (!isHeld() || !until.isAfter(trustedUntil)) {
+                    return isHeld();
+                }
+                if (!node.hasQuorum()) {
+                    return false;
+                }
+                replaceLease(atMost);
+                trustedUntil = until;
+                return true;
+            });
+        }
+
+        @Override
+        public void closeAfter(Duration time) {
+            node.change(() -> {
+                if (!isClosed && node.hasQuorum() && leases.isActive(lease)) {
+                    release(time);
+                }
+                isClosed = true;
+            });
+        }
+
+        @Override
+        public void close() {
+            closeAfter(Duration.ZERO);
+        }
+
+        private void release(Duration delay) {
+            if (delay.compareTo(KvWrite.SHORTEST_LEASE) < 0) {
+                leases.end(lease);
+                holders.remove(name);
+            } else {
+                replaceLease(validated(delay));
+            }
+        }
+
+        private void replaceLease(Duration timeToLive) {
+            leases.end(lease);
+            lease = leases.grant(timeToLive, KvKeys.ownAuthor(InMemoryAwa.NODE), expired -> holders.remove(name));
+        }
+
+        private Instant trustedUntil(Duration atMost) {
+            return node.clock.instant().plus(atMost.minus(atMost.dividedBy(10)));
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.arewealive.test;
+
+import io.arewealive.node.ChangeHash;
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Role;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+
+/** Describes an in-memory node as a cluster of one node without a port. Callers hold the node's monitor. */
+record StatusReport(NodeContext node, NodeId id, Instant start) {
+
+    /** Returns the status without its sections. */
+    ClusterStatus create() {
+        boolean quorum = node.hasQuorum();
+        return new ClusterStatus(
+                "test",
+                node.clock.instant(),
+                InMemoryAwa.NODE,
+                id,
+                1,
+                ChangeHash.EMPTY,
+                quorum,
+                quorum,
+                quorum ? Optional.of(InMemoryAwa.NODE) : Optional.empty(),
+                1,
+                1,
+                List.of(InMemoryAwa.NODE),
+                "loopback",
+                List.of(ownStatus()),
+                problems());
+    }
+
+    private NodeStatus ownStatus() {
+        Instant now = node.clock.instant();
+        return new NodeStatus(
+                id,
+                InMemoryAwa.NODE,
+                "127.0.0.1",
+                0,
+                node.isClosed() ? NodeState.LEFT : NodeState.ONLINE,
+                node.hasQuorum() ? Role.LEADER : Role.VOTER,
+                Lifetime.EPHEMERAL,
+                OptionalLong.of(1),
+                OptionalLong.of(0),
+                OptionalDouble.empty(),
+                OptionalDouble.empty(),
+                Optional.of(now),
+                start,
+                OptionalLong.of(Duration.between(start, now).toSeconds()),
+                Optional.empty(),
+                OptionalLong.empty(),
+                Optional.empty(),
+                "");
+    }
+
+    private List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        if (!node.hasQuorum() && !node.isClosed()) {
+            problems.add(new Problem(
+                    Severity.CRITICAL, "cluster", "no quorum: " + InMemoryAwa.NO_QUORUM, "call regainQuorum()"));
+        }
+        for (Throwable failure : node.failures()) {
+            problems.add(new Problem(
+                    Severity.WARNING,
+                    InMemoryAwa.NODE,
+                    "a task, job or listener failed: " + failure,
+                    "see failures()"));
+        }
+        return problems;
+    }
+}

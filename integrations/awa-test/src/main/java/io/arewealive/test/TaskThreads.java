@@ -1,0 +1,73 @@
+package io.arewealive.test;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** The threads of leader tasks and jobs. Thread-safe. */
+final class TaskThreads {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final NodeContext node;
+
+    /** Threads that are expected to end: jobs, and leader tasks that have been interrupted. */
+    private final Set<Thread> ending = new HashSet<>();
+
+    TaskThreads(NodeContext node) {
+        this.node = node;
+    }
+
+    Thread start(String name, Runnable work) {
+        var thread = new Thread(work, "awa-task-" + InMemoryAwa.NODE + "-" + name);
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+
+    /** Makes {@link #awaitIdle} wait for this thread. */
+    synchronized void expectEnd(Thread thread) {
+        ending.add(thread);
+    }
+
+    /** Waits until all notifications are delivered and all threads that are expected to end have ended, except for the caller's. */
+    void awaitIdle() {
+        boolean wasInterrupted = Thread.interrupted(); // a stopping application often closes on an interrupted thread
+        try {
+            for (Optional<Thread> next = nextEnding(); next.isPresent(); next = nextEnding()) {
+                join(next.get());
+            }
+            if (!node.await(node::isDelivered, TIMEOUT)) {
+                throw new IllegalStateException(
+                        "a listener has not returned within " + TIMEOUT.toSeconds() + " s; listeners must not block");
+            }
+        } catch (InterruptedException e) {
+            wasInterrupted = true;
+            throw new IllegalStateException("interrupted while waiting for jobs, leader tasks and listeners", e);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private synchronized Optional<Thread> nextEnding() {
+        ending.removeIf(thread -> !thread.isAlive());
+        return ending.stream()
+                .filter(thread -> !thread.equals(Thread.currentThread()))
+                .findAny();
+    }
+
+    static void join(Thread thread) throws InterruptedException {
+        thread.join(TIMEOUT.toMillis());
+        if (thread.isAlive()) {
+            var failure = new IllegalStateException(thread.getName() + " has not ended within " + TIMEOUT.toSeconds()
+                    + " s; a job must return, and a leader task must end when it is interrupted");
+            var position = new Throwable("current position of " + thread.getName());
+            position.setStackTrace(thread.getStackTrace());
+            failure.addSuppressed(position);
+            throw failure;
+        }
+    }
+}
