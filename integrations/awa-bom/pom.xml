@@ -53,6 +53,11 @@
         <artifactId>awa-test</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.arewealive</groupId>
+        <artifactId>awa-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

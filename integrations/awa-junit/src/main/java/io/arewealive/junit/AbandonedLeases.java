@@ -1,0 +1,47 @@
+package io.arewealive.junit;
+
+import io.arewealive.Awa;
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.kv.KeyValue;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.kv.KvWrite;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The leases of the locks and leaderships of killed nodes. Leases follow the monotonic clock, which a test cannot advance without making
+ * every node appear suspended. Ending these early is safe, because no running node relies on them. Not thread-safe.
+ */
+final class AbandonedLeases {
+
+    private final Map<Long, Instant> expiries = new HashMap<>();
+
+    /** Records the leases of a node that has just crashed. Each counts with its full time, as if it had just been renewed. */
+    void add(String name, Awa crashed, Instant now) {
+        crashed.keyValue().leases().stream()
+                .filter(lease -> lease.owner().equals(KvKeys.ownAuthor(name)))
+                .forEach(lease -> expiries.putIfAbsent(lease.lease(), now.plus(lease.timeToLive())));
+    }
+
+    /** Ends the leases whose time is up. Returns false if one remains although a node has a quorum. */
+    boolean expire(Instant now, Collection<Awa> running) {
+        return running.stream()
+                .filter(awa -> awa.status().quorum())
+                .findFirst()
+                .map(awa -> expire(now, awa.keyValue()))
+                .orElse(true);
+    }
+
+    private boolean expire(Instant now, KeyValue store) {
+        expiries.entrySet().removeIf(lease -> !lease.getValue().isAfter(now) && revoke(store, lease.getKey()));
+        return expiries.values().stream().allMatch(expiry -> expiry.isAfter(now));
+    }
+
+    private static boolean revoke(KeyValue store, long lease) {
+        Outcome outcome = store.write(store.newCommandId(), new KvWrite.Revoke(lease), KeyValue.DEFAULT_TIMEOUT);
+        return outcome.isDone() || outcome.isRefused(Refusal.LEASE_GONE);
+    }
+}

@@ -1,0 +1,24 @@
+package io.arewealive.junit;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+
+/** The wall clock of all nodes: it runs in real time, and jumps on request. Thread-safe. */
+final class OffsetClock implements InstantSource {
+
+    private volatile Duration offset = Duration.ZERO;
+
+    @Override
+    public Instant instant() {
+        return Instant.now().plus(offset);
+    }
+
+    synchronized void set(Instant time) {
+        offset = Duration.between(Instant.now(), time);
+    }
+
+    synchronized void advance(Duration time) {
+        offset = offset.plus(time);
+    }
+}

@@ -1,0 +1,401 @@
+package io.arewealive.junit;
+
+import static io.arewealive.junit.Waiting.LIMIT;
+import static io.arewealive.junit.Waiting.awaiting;
+import static io.arewealive.junit.Waiting.next;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.Awa;
+import io.arewealive.ask.Answer;
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.event.AwaListener;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventType;
+import io.arewealive.failover.ClusterLock;
+import io.arewealive.failover.Failover;
+import io.arewealive.failover.Leadership;
+import io.arewealive.failover.LockAttempt;
+import io.arewealive.failover.Schedule;
+import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.kv.Consistency;
+import io.arewealive.kv.KeyValue;
+import io.arewealive.kv.KvChange;
+import io.arewealive.kv.KvChanges;
+import io.arewealive.kv.KvEntry;
+import io.arewealive.kv.KvLease;
+import io.arewealive.kv.KvListing;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWatch;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.kv.Operator;
+import io.arewealive.kv.Reading;
+import io.arewealive.part.Registration;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** What an application can rely on, with a real node as with the in-memory one. The tests may share a node, so each has its own names. */
+abstract class AwaContract {
+
+    static final Instant START = Instant.parse("2030-05-01T12:00:00Z");
+
+    private static final Duration BRIEFLY = Duration.ofMillis(50);
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final KvValue ONE = KvValue.of("1");
+    private static final KvValue TWO = KvValue.of("2");
+    private static final KvValue TEN = KvValue.of("10");
+
+    abstract Awa awa();
+
+    abstract void advanceClock(Duration time);
+
+    abstract void letLeasesRun(Duration time);
+
+    abstract void withoutQuorum(Callable<?> check) throws Exception;
+
+    /** Closes the current result of {@link #awa}. */
+    abstract void closeNode();
+
+    @Test
+    void leaderTaskRunsUntilItsLeadershipEnds() throws InterruptedException {
+        BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
+        Leadership leadership = failover().leadership("import");
+        leadership.whileLeader(token -> {
+            tokens.add(token);
+            try {
+                new CountDownLatch(1).await();
+            } finally {
+                tokens.add(0L);
+            }
+        });
+        long first = next(tokens);
+        assertEquals(first, leadership.token().orElseThrow());
+        assertEquals(leadership, failover().leadership("import"));
+        awaiting().until(() -> failover().leaderOf("import").equals(Optional.of(name())));
+
+        leadership.resign();
+        assertEquals(0, next(tokens));
+        assertTrue(next(tokens) > first);
+
+        leadership.close();
+        assertFalse(leadership.awaitLeadership(LIMIT));
+        assertEquals(0, next(tokens));
+        awaiting().until(() -> failover().leaderOf("import").isEmpty());
+        assertThrows(IllegalStateException.class, () -> leadership.whileLeader(token -> {}));
+    }
+
+    @Test
+    void electionIsReportedToListenersAndInStatus() throws InterruptedException {
+        BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+        BlockingQueue<String> changes = new LinkedBlockingQueue<>();
+        AwaListener listener = event -> events.addAll(event.subject().equals("export") ? List.of(event) : List.of());
+        awa().addListener(listener);
+        try (Leadership leadership = failover().leadership("export")) {
+            assertTrue(leadership.awaitLeadership(LIMIT));
+            leadership.addListener((isLeader, token) -> changes.add(isLeader + " " + token));
+
+            assertEquals("true " + leadership.token().orElseThrow(), next(changes));
+            Event event = next(events);
+            assertEquals(EventType.LEADERSHIP, event.type());
+            assertEquals(name() + " leads export", event.message());
+            assertEquals(name(), event.details().get("leader"));
+            awaiting()
+                    .until(() -> awa().status().leaderships().stream()
+                            .anyMatch(status -> status.name().equals("export")
+                                    && status.token().equals(leadership.token())
+                                    && status.candidates().equals(List.of(name()))));
+        }
+        assertEquals("false 0", next(changes));
+        awa().removeListener(listener);
+    }
+
+    @Test
+    void jobRunsAtItsDueTimesAndReportsItsFailure() throws InterruptedException {
+        BlockingQueue<Instant> runs = new LinkedBlockingQueue<>();
+        Registration job = failover().schedule("nightly", Schedule.cron("0 2 * * *", ZoneOffset.UTC), due -> {
+            runs.add(due);
+            if (due.isAfter(Instant.parse("2030-05-03T00:00:00Z"))) {
+                throw new IllegalStateException("expected by this test");
+            }
+        });
+
+        advanceClock(Duration.ofDays(1));
+        assertEquals(Instant.parse("2030-05-02T02:00:00Z"), next(runs));
+        awaiting().until(() -> lastRuns().equals(List.of("nightly DONE ")));
+        advanceClock(Duration.ofDays(1));
+        assertEquals(Instant.parse("2030-05-03T02:00:00Z"), next(runs));
+        awaiting()
+                .until(() -> lastRuns()
+                        .equals(List.of("nightly FAILED java.lang.IllegalStateException: expected by this test")));
+        job.close();
+    }
+
+    @Test
+    void lockHasOneHolderAndIncreasingTokens() throws Exception {
+        ClusterLock first = failover().tryLock("migration", HOUR).orElseThrow();
+        long token = first.token();
+        assertInstanceOf(LockAttempt.LockedElsewhere.class, failover().attemptLock("migration", HOUR));
+        assertFalse(failover().tryRun("migration", HOUR, unused -> {}));
+        assertTrue(first.extend(HOUR.multipliedBy(2)));
+        assertEquals(token, first.token());
+
+        first.close();
+        assertFalse(first.isHeld());
+        assertFalse(first.extend(HOUR));
+        ClusterLock second =
+                failover().awaitLock("migration", HOUR, LIMIT).acquired().orElseThrow();
+        assertTrue(second.token() > token);
+
+        second.closeAfter(HOUR);
+        assertFalse(second.isHeld());
+        assertEquals(Optional.empty(), failover().tryLock("migration", HOUR));
+    }
+
+    @Test
+    void leasesAndLocksExpire() throws InterruptedException {
+        BlockingQueue<KvChange> changes = new LinkedBlockingQueue<>();
+        ClusterLock lock = failover().tryLock("forgotten", SECOND).orElseThrow();
+        Outcome.Done done = write(new KvWrite.All(
+                        List.of(new KvWrite.Set("expiry/key", ONE, KvWrite.NEW_LEASE), new KvWrite.Grant(SECOND))))
+                .orElseThrow();
+        KvWatch watch = store().watch("expiry/", done.number(), changes::add);
+
+        letLeasesRun(SECOND);
+
+        assertEquals("LEASE_EXPIRED expiry/key - by ", describe(next(changes)));
+        assertTrue(write(new KvWrite.Renew(done.lease())).isRefused(Refusal.LEASE_GONE));
+        assertInstanceOf(LockAttempt.Acquired.class, failover().awaitLock("forgotten", HOUR, LIMIT));
+        assertFalse(lock.isHeld());
+        watch.close();
+    }
+
+    @Test
+    void conditionsDecideWrites() {
+        String key = "conditions/key";
+        assertEquals("KEY_MISSING", result(store().unset(key)));
+        assertEquals("KEY_MISSING", result(store().setIf(key, Operator.of("<"), TEN, TWO)));
+        assertEquals("KEY_MISSING", result(store().compareAndSet(key, Optional.of(ONE), TWO)));
+        assertEquals("KEY_MISSING", result(store().compareAndSet(key, 7, TWO)));
+        assertEquals("done", result(write(new KvWrite.RequireRevision(key, 0))));
+        long revision =
+                store().compareAndSet(key, Optional.empty(), ONE).orElseThrow().number();
+        assertEquals(
+                Optional.of(new KvEntry(key, ONE, revision, 0)),
+                store().get(key).orElseThrow());
+
+        assertEquals("ALREADY_SET " + revision, result(store().compareAndSet(key, Optional.empty(), ONE)));
+        assertEquals("ALREADY_SET " + revision, result(store().setIf(key, Operator.of(">"), TEN, ONE)));
+        assertEquals("NO_MATCH " + revision, result(store().compareAndSet(key, Optional.empty(), TWO)));
+        assertEquals("NO_MATCH " + revision, result(store().compareAndSet(key, Optional.of(TEN), TWO)));
+        assertEquals("NO_MATCH " + revision, result(store().compareAndSet(key, 0, TWO)));
+        assertEquals("NO_MATCH " + revision, result(store().setIf(key, Operator.of(">"), TEN, TWO)));
+        assertEquals("NO_MATCH " + revision, result(write(new KvWrite.UnsetAtRevision(key, revision + 1))));
+        assertEquals("NO_MATCH " + revision, result(write(new KvWrite.RequireRevision(key, 0))));
+        assertEquals("LEASE_GONE", result(write(new KvWrite.Set(key, TWO, Long.MAX_VALUE))));
+        assertEquals("LEASE_GONE", result(write(new KvWrite.Set(key, TWO, KvWrite.NEW_LEASE))));
+
+        assertEquals("done", result(store().compareAndSet(key, revision, ONE)));
+        assertEquals("done", result(store().compareAndSet(key, Optional.of(ONE), TWO)));
+        revision = store().setIf(key, Operator.of("<"), TEN, TEN).orElseThrow().number();
+        assertEquals("done", result(write(new KvWrite.UnsetAtRevision(key, revision))));
+        assertEquals(Optional.empty(), store().getText(key));
+    }
+
+    @Test
+    void transactionIsAtomicAndCommandIsAppliedOnce() {
+        var set = new KvWrite.Set("once/key", ONE, 0);
+        assertEquals("KEY_MISSING", result(write(new KvWrite.All(List.of(set, new KvWrite.Unset("once/missing"))))));
+        assertEquals(Optional.empty(), store().getText("once/key"));
+
+        CommandId id = store().newCommandId();
+        Outcome.Done first = store().write(id, set, LIMIT).orElseThrow();
+        store().set("once/key", TWO).orElseThrow();
+        Outcome.Done repeated = store().write(id, set, LIMIT).orElseThrow();
+
+        assertEquals(List.of(false, true), List.of(first.already(), repeated.already()));
+        assertEquals(first.number(), repeated.number());
+        assertEquals(Optional.of("2"), store().getText("once/key"));
+    }
+
+    @Test
+    void watchAndHistoryReportChangesInOrder() throws InterruptedException {
+        BlockingQueue<KvChange> changes = new LinkedBlockingQueue<>();
+        long before = store().set("watched/old", ONE).orElseThrow().number();
+        long lease = store().grant(HOUR).orElseThrow().lease();
+        assertEquals(
+                lease,
+                write(new KvWrite.Set("watched/a", ONE, lease)).orElseThrow().lease());
+        KvWatch watch = store().watch("watched/", before, changes::add);
+        assertTrue(store().leases().contains(new KvLease(lease, HOUR, 1, "operator")));
+        store().set("unwatched", ONE).orElseThrow();
+        store().unset("watched/old").orElseThrow();
+        long last = write(new KvWrite.Revoke(lease)).orElseThrow().number();
+
+        List<KvChange> received = List.of(next(changes), next(changes), next(changes));
+        assertEquals(
+                List.of(
+                        "SET watched/a 1 by operator",
+                        "UNSET watched/old - by operator",
+                        "LEASE_REVOKED watched/a - by operator"),
+                received.stream().map(AwaContract::describe).toList());
+        assertEquals(lease, received.get(2).lease());
+        assertEquals(new KvChanges.Changes(last, received), store().changes("watched/", before, 3, LIMIT));
+        awaiting().until(() -> watch.revision() >= last);
+        watch.close();
+    }
+
+    @Test
+    void listsDirectoriesInPages() {
+        for (String key : List.of("tree/a", "tree/a-b", "tree/a/x", "tree/a/y/z", "tree/b", "trees")) {
+            store().set(key, ONE).orElseThrow();
+        }
+
+        assertEquals(new KvListing(true, List.of("a", "a-b", "a/"), true), list("tree/", "", 3));
+        assertEquals(new KvListing(true, List.of("b"), false), list("tree", "a/", 1));
+        assertEquals(new KvListing(false, List.of(), false), list("tree/b", "", 1));
+    }
+
+    @Test
+    void questionsReachHandlersOfOwnNode() throws InterruptedException {
+        var echo = awa().questions().answer("echo", (from, question) -> (from + question[0]).getBytes(UTF_8));
+        var failing = awa().questions().answer("failing", (from, question) -> {
+            throw new IllegalStateException("no answer");
+        });
+
+        assertEquals(name() + 7, new String(((Answer.Given) ask("echo", name())).bytes(), UTF_8));
+        assertEquals(new Answer.Refused(name(), "java.lang.IllegalStateException: no answer"), ask("failing", name()));
+        assertEquals(new Answer.Missing("unknown"), ask("echo", "unknown"));
+        echo.close();
+        failing.close();
+        assertInstanceOf(Answer.Refused.class, ask("echo", name()));
+    }
+
+    @Test
+    void onlyLocalReadsWorkWithoutQuorum() throws Exception {
+        BlockingQueue<String> quorum = new LinkedBlockingQueue<>();
+        AwaListener listener = event -> quorum.addAll(
+                Optional.ofNullable(event.details().get("quorum")).stream().toList());
+        store().set("quorum/key", ONE).orElseThrow();
+        try (Leadership leadership = failover().leadership("quorum")) {
+            assertTrue(leadership.awaitLeadership(LIMIT));
+            long token = leadership.token().orElseThrow();
+            awa().addListener(listener);
+
+            withoutQuorum(() -> {
+                assertEquals("false", next(quorum));
+                awaiting().until(() -> !leadership.isLeader());
+                assertFalse(awa().status().quorum());
+                assertEquals(Severity.CRITICAL, awa().status().severity());
+                assertEquals(Optional.empty(), failover().leaderOf("quorum"));
+                // While a real node still knows a leader, it forwards writes, and their outcome is unknown.
+                awaiting()
+                        .until(() -> store().write(store().newCommandId(), new KvWrite.Unset("quorum/other"), BRIEFLY)
+                                instanceof Outcome.NoQuorum);
+                assertInstanceOf(Reading.NoQuorum.class, store().get("quorum/key"));
+                assertInstanceOf(LockAttempt.Unavailable.class, failover().attemptLock("quorum", HOUR));
+                return store().get("quorum/key", Consistency.LOCAL, SECOND)
+                        .orElseThrow()
+                        .orElseThrow();
+            });
+
+            assertEquals("true", next(quorum));
+            assertTrue(leadership.awaitLeadership(LIMIT));
+            assertTrue(leadership.token().orElseThrow() > token);
+            assertEquals(Optional.of("1"), store().getText("quorum/key"));
+        }
+        awa().removeListener(listener);
+    }
+
+    @Test
+    void closedNodeDoesNothing() throws InterruptedException {
+        Awa closed = awa();
+        Leadership leadership = failover().leadership("closed");
+        assertTrue(leadership.awaitLeadership(LIMIT));
+
+        closeNode();
+
+        assertFalse(leadership.isLeader());
+        assertInstanceOf(Outcome.NoLeader.class, closed.keyValue().set("closed", ONE));
+        assertInstanceOf(Reading.NoLeader.class, closed.keyValue().get("closed"));
+        assertThrows(IllegalStateException.class, () -> closed.failover().tryLock("closed", HOUR));
+        assertThrows(IllegalStateException.class, () -> closed.keyValue().watch("", change -> {}));
+    }
+
+    @Test
+    void rejectsInvalidArguments() {
+        List<Executable> calls = List.of(
+                () -> failover().leadership("-import"),
+                () -> failover().leaderOf(".."),
+                () -> failover().schedule("a b", Schedule.every(HOUR), due -> {}),
+                () -> failover().tryLock("short", Duration.ofMillis(999)),
+                () -> store().get("a//b"),
+                () -> store().get("key", Consistency.LINEAR, Duration.ZERO),
+                () -> list("", "", 0),
+                () -> store().watch("", -1, change -> {}),
+                () -> store().changes("", 0, 1, HOUR),
+                () -> ask(" ", name()));
+        calls.forEach(call -> assertThrows(IllegalArgumentException.class, call));
+    }
+
+    private Failover failover() {
+        return awa().failover();
+    }
+
+    private KeyValue store() {
+        return awa().keyValue();
+    }
+
+    private String name() {
+        return awa().status().viewer();
+    }
+
+    private Outcome write(KvWrite write) {
+        return store().write(store().newCommandId(), write, LIMIT);
+    }
+
+    private KvListing list(String directory, String after, int limit) {
+        return store().list(directory, after, limit, Consistency.LINEAR, LIMIT).orElseThrow();
+    }
+
+    private Answer ask(String topic, String node) throws InterruptedException {
+        BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
+        awa().questions().ask(topic, List.of(node), new byte[] {7}, LIMIT, answers::add);
+        return next(answers);
+    }
+
+    private List<String> lastRuns() {
+        return awa().status().schedules().stream().map(AwaContract::describe).toList();
+    }
+
+    private static String describe(ScheduleStatus run) {
+        return run.name() + " " + run.outcome() + " " + run.message().orElse("");
+    }
+
+    private static String describe(KvChange change) {
+        String value = change.value().map(KvValue::text).orElse("-");
+        return change.cause() + " " + change.key() + " " + value + " by " + change.author();
+    }
+
+    private static String result(Outcome outcome) {
+        return outcome instanceof Outcome.Refused refused
+                ? refused.reason() + (refused.revision() == 0 ? "" : " " + refused.revision())
+                : outcome.word();
+    }
+}
