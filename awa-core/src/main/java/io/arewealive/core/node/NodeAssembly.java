@@ -288,6 +288,9 @@ final class NodeAssembly {
                 store.openNow();
             }
         };
+        plan.resource(TestHooks.class)
+                .ifPresent(hooks -> hooks.attach(
+                        loop, failure -> loopFailed(failure, snapshots, channel), controllers.leaderships()));
         var sources = new CoreCluster.Sources(
                 snapshots,
                 statusAssembler,
@@ -420,6 +423,7 @@ final class NodeAssembly {
                 random,
                 threads);
         onChannel.accept(data.identity().node(), channel);
+        plan.resource(TestHooks.class).ifPresent(hooks -> hooks.attach(threads, channel));
         if (isOn("awa.jmx.jgroups") && isOn("awa.jmx.enabled")) {
             channel.registerMBeans(
                     plan.resource(MBeanServer.class).orElseGet(ManagementFactory::getPlatformMBeanServer));
