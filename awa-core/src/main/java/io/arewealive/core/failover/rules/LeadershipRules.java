@@ -292,11 +292,12 @@ public final class LeadershipRules {
                 || snapshot.leadershipState(leadership.name).problem().isPresent()) {
             return;
         }
-        if (held.isPresent()) {
+        boolean isOwn = held.filter(each -> isOwn(each.holder(), snapshot)).isPresent();
+        if (!leadership.isCandidate && !isOwn) {
+            forget(leadership, snapshot);
+        } else if (held.isPresent()) {
             leadership.vacantSince = Optional.empty();
             handleHolder(leadership, held.get(), snapshot);
-        } else if (!leadership.isCandidate) {
-            forget(leadership, snapshot);
         } else if (leadership.pausedUntil.filter(until -> nowNanos - until < 0).isPresent()) {
             wakeAt(leadership.pausedUntil.get());
         } else if (snapshot.quorum()) {
@@ -316,6 +317,11 @@ public final class LeadershipRules {
         }
     }
 
+    /** Returns whether the holder is this process or an earlier one of this node. */
+    private boolean isOwn(LeaderRecord holder, ClusterSnapshot snapshot) {
+        return holder.node().equals(snapshot.self()) && holder.start() <= incarnation;
+    }
+
     private void forget(HeldLeadership leadership, ClusterSnapshot snapshot) {
         if (candidacy(leadership, snapshot).isEmpty() && leadership.writingCandidate == 0) {
             leaderships.remove(leadership.name);
@@ -328,7 +334,7 @@ public final class LeadershipRules {
      */
     private void handleHolder(HeldLeadership leadership, HeldLease held, ClusterSnapshot snapshot) {
         LeaderRecord holder = held.holder();
-        if (!holder.node().equals(snapshot.self()) || holder.start() > incarnation) {
+        if (!isOwn(holder, snapshot)) {
             if (snapshot.quorum() && leadership.isForeignRenewalDue(nowNanos)) {
                 leadership.lastAttemptNanos = nowNanos;
                 write(new Decision.Renew(++lastNumber, WRITE_TIMEOUT, List.of(held.lease())));

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,11 +99,12 @@ class CrashNotifierIT {
     @Test
     void leavesNoThreadBehindAfterClose() throws Exception {
         var guard = new CrashNotifier(
-                new Threads("closed", System::nanoTime), OneShell.in(directory, "bash"), Duration.ofHours(1));
+                new Threads("g", System::nanoTime), OneShell.in(directory, "bash"), Duration.ofHours(1));
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
         guard.setRecipients(List.of(endpoint()));
         awaitShell();
         Thread thread = Thread.getAllStackTraces().keySet().stream()
-                .filter(each -> each.getName().equals("awa-guard-closed"))
+                .filter(each -> each.getName().equals("awa-guard-g") && !before.contains(each))
                 .findFirst()
                 .orElseThrow();
         await().atMost(Duration.ofMinutes(1)).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
