@@ -209,9 +209,13 @@ final class MachineContext {
         return raft.leader().filter(self()::equals).isPresent() && raft.role() == RaftRole.LEADER;
     }
 
-    /** Returns the leader, if one is known and not known to be lost. */
+    /**
+     * Returns the leader, if one is known and not known to be lost. A voter forgets a lost leader when it starts an election; an observer starts
+     * none and keeps its name.
+     */
     Optional<NodeId> leader() {
-        return raft.leader();
+        boolean isOutdated = raft.role() == RaftRole.OBSERVER && !raft.quorum();
+        return isOutdated ? raft.leader().filter(liveness::isOnline) : raft.leader();
     }
 
     boolean isSynced() {

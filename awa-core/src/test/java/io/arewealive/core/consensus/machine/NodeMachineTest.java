@@ -33,6 +33,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeMachineTest {
 
@@ -229,6 +231,22 @@ class NodeMachineTest {
         cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
         assertEquals(4, cluster.host(3).snapshot().table().nodes().size());
         assertTrue(cluster.host(3).snapshot().table().find("n9").isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void observerThatHasLostAllVotersReportsNoQuorumAndNotAnUnknownOutcome(int voters) {
+        int observer = voters + 1;
+        for (int number = 1; number <= observer; number++) {
+            cluster.start(number, number == 1);
+            cluster.settle(
+                    Duration.ofSeconds(10), IntStream.rangeClosed(1, number).toArray());
+            cluster.run(Duration.ofSeconds(3));
+        }
+        IntStream.rangeClosed(1, voters).forEach(cluster::kill);
+        cluster.run(Duration.ofSeconds(3));
+
+        assertInstanceOf(Outcome.NoQuorum.class, cluster.editAndWait(observer, new TableEdit.Add(node(8))));
     }
 
     @Test
