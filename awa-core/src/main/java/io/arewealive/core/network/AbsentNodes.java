@@ -19,6 +19,9 @@ final class AbsentNodes {
     /** How long an address is called after it was last that of a member, or was last found in the node table or the settings. */
     static final Duration RETENTION = Duration.ofMinutes(5);
 
+    /** How long after its own start this node calls all configured addresses: it cannot know which of them were those of members. */
+    static final Duration STARTUP = Duration.ofMinutes(1);
+
     /** Limits the calls after the loss of many nodes. The periodic search reaches the others. */
     static final int MAX_CALLED = 16;
 
@@ -27,29 +30,38 @@ final class AbsentNodes {
     private final LongSupplier nanos;
     private final Map<PhysicalAddress, Member> members = new BoundedMap<>(MAX_ENTRIES);
 
-    /** When an address was last in a view, and when it was last in a view or configured. */
-    private record Member(long seenNanos, long expectedNanos) {}
+    private final long startNanos;
+
+    /** When an address was last in a view, or the start of this node if it never was; and until when it is called. */
+    private record Member(boolean wasSeen, long seenNanos, long untilNanos) {}
 
     AbsentNodes(LongSupplier nanos) {
         this.nanos = nanos;
+        this.startNanos = nanos.getAsLong();
     }
 
     /** Records the addresses of the other members of the view. */
     synchronized void seen(Collection<PhysicalAddress> addresses) {
         long now = nanos.getAsLong();
-        addresses.forEach(address -> members.put(address, new Member(now, now)));
+        addresses.forEach(address -> members.put(address, new Member(true, now, now + RETENTION.toNanos())));
     }
 
-    /** Records that an address is still in the node table or the settings. It is called only if it has been that of a member. */
+    /** Records that an address is still in the node table or the settings. */
     synchronized void configured(PhysicalAddress address) {
-        members.computeIfPresent(address, (unused, member) -> new Member(member.seenNanos(), nanos.getAsLong()));
+        long now = nanos.getAsLong();
+        Member known = members.get(address);
+        if (known != null && known.wasSeen()) {
+            members.put(address, new Member(true, known.seenNanos(), now + RETENTION.toNanos()));
+        } else if (now - startNanos < STARTUP.toNanos() && members.size() < MAX_ENTRIES / 2) {
+            members.put(address, new Member(false, startNanos, startNanos + STARTUP.toNanos()));
+        }
     }
 
     /** Returns the addresses to call now, those that were lost last first. */
     synchronized List<PhysicalAddress> toCall(Predicate<PhysicalAddress> isConnected) {
         long now = nanos.getAsLong();
         return members.entrySet().stream()
-                .filter(entry -> now - entry.getValue().expectedNanos() < RETENTION.toNanos())
+                .filter(entry -> entry.getValue().untilNanos() - now > 0)
                 .filter(entry -> !isConnected.test(entry.getKey()))
                 .sorted(Comparator.comparingLong(entry -> now - entry.getValue().seenNanos()))
                 .limit(MAX_CALLED)

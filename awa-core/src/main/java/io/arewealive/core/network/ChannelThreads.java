@@ -29,6 +29,11 @@ final class ChannelThreads implements ThreadFactory {
         return nodeName;
     }
 
+    /** Returns the time of the node's monotonic clock. */
+    long nowNanos() {
+        return threads.nowNanos();
+    }
+
     /** Creates a pool that grows on demand, shrinks to zero and rejects tasks above the limit. */
     ThreadPoolExecutor pool(String name, int limit) {
         return new RejectingExecutor(

@@ -61,7 +61,7 @@ final class ManagedChannel implements FrameLink {
         lookupThreads = threads.pool("lookup", MAX_LOOKUP_THREADS);
         frames = new FramePort(listener);
         if (options.transport() == Transport.TCP) {
-            PeerDiscovery peers = new PeerDiscovery(lookupThreads, random);
+            PeerDiscovery peers = new PeerDiscovery(lookupThreads, random, threads::nowNanos);
             TcpTransport tcp = new TcpTransport(listener, threads, policy, options.keys(), peers::unreachable);
             peers.setOwnAddresses(tcp::isSelf);
             peers.onMissingNode(tcp::wakeTimer);

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jgroups.Address;
@@ -72,7 +73,7 @@ final class PeerDiscovery extends Discovery {
     private static final int CALLERS = 3;
 
     private final Executor executor;
-    private final AbsentNodes absentNodes = new AbsentNodes(System::nanoTime);
+    private final AbsentNodes absentNodes;
     private final RandomGenerator random;
     private final Set<PhysicalAddress> remembered = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Set<PhysicalAddress> requesters = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -86,7 +87,8 @@ final class PeerDiscovery extends Discovery {
     private volatile @Nullable Search currentSearch;
     private int attempts;
 
-    PeerDiscovery(Executor executor, RandomGenerator random) {
+    PeerDiscovery(Executor executor, RandomGenerator random, LongSupplier nanos) {
+        this.absentNodes = new AbsentNodes(nanos);
         this.executor = executor;
         this.random = random;
         return_entire_cache = true; // so that any member can name the coordinator to a new node

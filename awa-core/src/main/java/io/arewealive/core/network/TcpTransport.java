@@ -96,7 +96,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         senders = threads.pool("send", MAX_SENDER_THREADS);
         handshakeThreads = threads.pool("handshake", MAX_HANDSHAKE_THREADS);
         queues = new SendQueues<>(senders, QUEUE, this::write, unreachable);
-        restingTimer = new RestingTimer(thread_pool, threads, System::nanoTime);
+        restingTimer = new RestingTimer(thread_pool, threads, threads::nowNanos);
         timer = restingTimer;
     }
 

@@ -18,10 +18,24 @@ class AbsentNodesTest {
 
     @Test
     void callsFormerMembersWithoutConnectionAndNoOtherAddress() {
+        nanos = AbsentNodes.STARTUP.toNanos();
         nodes.seen(List.of(address(1), address(2)));
         nodes.configured(address(3));
 
         assertEquals(List.of(address(2)), nodes.toCall(address(1)::equals));
+    }
+
+    /** As after a power failure in which the first node has lost its disk. */
+    @Test
+    void callsAllConfiguredAddressesAfterItsOwnStart() {
+        nanos = AbsentNodes.STARTUP.toNanos() - 1;
+        nodes.configured(address(1));
+        assertEquals(List.of(address(1)), nodes.toCall(address -> false));
+
+        nanos++;
+        nodes.configured(address(1));
+
+        assertEquals(List.of(), nodes.toCall(address -> false));
     }
 
     @Test

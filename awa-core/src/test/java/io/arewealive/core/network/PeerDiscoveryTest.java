@@ -34,7 +34,7 @@ class PeerDiscoveryTest {
             .toList();
 
     private final Transport transport = new Transport();
-    private final PeerDiscovery discovery = new PeerDiscovery(Runnable::run, new SplittableRandom(1));
+    private final PeerDiscovery discovery = new PeerDiscovery(Runnable::run, new SplittableRandom(1), () -> 0);
 
     PeerDiscoveryTest() {
         discovery.setDownProtocol(transport);

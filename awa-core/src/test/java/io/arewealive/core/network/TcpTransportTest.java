@@ -27,6 +27,7 @@ class TcpTransportTest {
                 new TcpTransport(mock(ProtocolListener.class), threads, new FramePolicy(), Optional.empty(), to -> {});
         ProtocolStack.configure(transport, threads);
         transport.setUpProtocol(mock(Protocol.class));
+        transport.getThreadPool().init();
         transport.init();
         try {
             Address member = UUID.randomUUID();

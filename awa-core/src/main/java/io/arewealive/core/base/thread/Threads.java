@@ -56,6 +56,11 @@ public final class Threads implements AutoCloseable {
         return node;
     }
 
+    /** Returns the time of the node's monotonic clock. */
+    public long nowNanos() {
+        return nanos.getAsLong();
+    }
+
     /** Returns whether a thread belongs to this node. */
     public boolean owns(Thread thread) {
         return thread instanceof NodeThread own && own.owner() == this;
