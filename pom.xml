@@ -597,10 +597,6 @@
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
       <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
       </plugin>
@@ -718,13 +714,18 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds sources and Javadoc, and signs all files; see CONTRIBUTING.md. -->
+      <!-- Adds sources, Javadoc and an SBOM for each library, and signs all files; see CONTRIBUTING.md. -->
       <id>release</id>
       <properties>
         <deployAtEnd>true</deployAtEnd>
+        <cyclonedx.skip>false</cyclonedx.skip>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
             <version>3.4.0</version>

@@ -230,7 +230,11 @@ class PagesIT {
         List<Process> instances = new ArrayList<>();
         for (String command : commands) {
             logs.add(directory.resolve(logs.size() + ".log"));
-            instances.add(new ProcessBuilder("bash", "-c", "echo $$ >>pids; exec " + command)
+            instances.add(new ProcessBuilder(
+                            "bash",
+                            "-c",
+                            "echo $$ >>pids; JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' exec "
+                                    + command)
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(logs.get(logs.size() - 1).toFile())

@@ -1,9 +1,12 @@
 package io.arewealive.core.consensus.machine;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
 import io.arewealive.core.consensus.machine.KvPlantedBugsTest.Planted;
 import io.arewealive.core.consensus.raft.PlantedBug;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -62,8 +65,15 @@ class TwoNodeQuorumPlantedBugsTest {
         return PlantedBug.named(name).seenAt(seed);
     }
 
+    /** Creating a bug fails if the code that it replaces has changed. The long test below would notice that late. */
+    @Test
+    void bugsMatchTheSources() {
+        assertNotNull(bugs().iterator().next());
+    }
+
     @ParameterizedTest
     @MethodSource("bugs")
+    @Tag("long")
     void detectsPlantedBugs(Planted planted) throws Exception {
         KvPlantedBugsTest.find(planted, "consensus.machine.TwoNodeQuorumSeedRun", SEEDS);
     }

@@ -1,10 +1,13 @@
 package io.arewealive.core.consensus.raft;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -72,8 +75,15 @@ class PlantedBugsTest {
                         .in("Replica", "hardState = recovered.hardState();", "hardState = HardState.INITIAL;"));
     }
 
+    /** Creating a bug fails if the code that it replaces has changed. The long test below would notice that late. */
+    @Test
+    void bugsMatchTheSources() {
+        assertNotNull(bugs().iterator().next());
+    }
+
     @ParameterizedTest
     @MethodSource("bugs")
+    @Tag("long")
     void detectsPlantedBugs(PlantedBug bug) throws Exception {
         LongFunction<Optional<String>> run = bug.plant("consensus.raft.SeedRun");
         for (int i = 0; i < SEEDS; i++) {

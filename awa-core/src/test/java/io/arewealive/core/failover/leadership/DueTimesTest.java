@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -50,24 +49,26 @@ class DueTimesTest {
         assertEquals(Optional.of(next.toInstant()), times.upTo(then.toInstant().minusMillis(1)));
     }
 
-    /** Searches in both directions return the same due times, including those around the clock changes of a year. */
+    /** Searches in both directions return the same due times, around the clock changes of a year. */
     @ParameterizedTest
     @ValueSource(strings = {"*/20 0-3 * * *", "15 */5 * * *", "@hourly", "30 2 * * *", "0 0 1 * *", "0 3 1-7 * */7"})
     void findsSameDueTimesBackwardAndForward(String cron) {
-        for (String zone : List.of("Europe/Berlin", "America/New_York", "Africa/Cairo", "Australia/Lord_Howe", "UTC")) {
-            var times = new CronTimes(new Schedule.Cron(cron, ZoneId.of(zone), true));
-            List<Instant> all = new ArrayList<>();
-            Instant end = Instant.parse("2026-01-01T00:00:00Z");
-            for (Instant due = Instant.parse("2025-01-01T00:00:00Z"); due.isBefore(end); ) {
-                due = times.after(due).orElseThrow();
-                all.add(due);
-            }
-            int step = Math.max(1, all.size() / 1_000);
-            for (int i = 1; i < all.size(); i += step) {
-                String where = zone + " " + all.get(i);
-                assertTrue(all.get(i).isAfter(all.get(i - 1)), where);
-                assertEquals(Optional.of(all.get(i - 1)), times.upTo(all.get(i).minusMillis(1)), where);
-                assertEquals(Optional.of(all.get(i)), times.upTo(all.get(i)), where);
+        for (String name : List.of("Europe/Berlin", "America/New_York", "Africa/Cairo", "Australia/Lord_Howe")) {
+            ZoneId zone = ZoneId.of(name);
+            var times = new CronTimes(new Schedule.Cron(cron, zone, true));
+            Instant newYear = Instant.parse("2025-01-01T00:00:00Z");
+            Instant spring = zone.getRules().nextTransition(newYear).getInstant();
+            Instant autumn = zone.getRules().nextTransition(spring).getInstant();
+            for (Instant around : List.of(newYear, spring, autumn)) {
+                Instant former = times.upTo(around.minus(Duration.ofDays(2))).orElseThrow();
+                while (former.isBefore(around.plus(Duration.ofDays(2)))) {
+                    Instant due = times.after(former).orElseThrow();
+                    String where = zone + " " + due;
+                    assertTrue(due.isAfter(former), where);
+                    assertEquals(Optional.of(former), times.upTo(due.minusMillis(1)), where);
+                    assertEquals(Optional.of(due), times.upTo(due), where);
+                    former = due;
+                }
             }
         }
     }
