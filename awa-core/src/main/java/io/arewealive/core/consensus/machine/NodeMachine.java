@@ -551,8 +551,7 @@ public final class NodeMachine {
         context.view(members);
         joining.viewChanged();
         firstNode.ifPresent(FirstNode::viewChanged);
-        presence.reportReachable();
-        presence.sendHeartbeatsSoon();
+        presence.viewChanged();
         context.changedNow();
     }
 

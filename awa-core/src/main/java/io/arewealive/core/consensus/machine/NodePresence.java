@@ -32,6 +32,7 @@ final class NodePresence {
     private final StatusPolling statusPolling;
     private final LeaderDuties duties;
     private final Set<NodeId> suspectedNodes = new HashSet<>();
+    private final DepartedNodes departedNodes = new DepartedNodes();
     private long transitionCount;
     private boolean sendsHeartbeatsToAll;
     private OptionalLong catchUpIndex = OptionalLong.empty();
@@ -62,16 +63,26 @@ final class NodePresence {
         return transitionCount;
     }
 
-    /** Sends a heartbeat to all nodes in this step, because there is a new one. */
-    void sendHeartbeatsSoon() {
+    /** Handles a new network view. All nodes get a heartbeat in this step, because one of them may be new. */
+    void viewChanged() {
         sendsHeartbeatsToAll = true;
+        reportReachable();
+        if (departedNodes.viewChanged(context.view)) {
+            reportLostNodes();
+        }
     }
 
     /** Handles a message from a node of this cluster. */
     void received(Input.Received in) {
         if (in.message() instanceof Message.Left) {
+            if (context.view.contains(in.from())) {
+                departedNodes.left(in.from(), in.incarnation());
+            }
             context.liveness.left(in.from(), in.incarnation(), context.now).forEach(this::stateChanged);
             return;
+        }
+        if (departedNodes.received(in.from(), in.incarnation())) {
+            reportLostNodes();
         }
         boolean proof = in.message() instanceof Message.PingReply;
         context.liveness
@@ -134,6 +145,9 @@ final class NodePresence {
      * ended.
      */
     void connectionClosed(NodeId node) {
+        if (departedNodes.connectionClosed(node)) {
+            reportLostNodes();
+        }
         if (context.liveness.closed(node, context.now)) {
             suspect(node);
             statusPolling.ask(node);
@@ -178,11 +192,18 @@ final class NodePresence {
             suspect(node);
         }
         if (transition.to() == NodeState.OFFLINE || transition.to() == NodeState.ONLINE) {
-            context.emit(new Effect.SetSuspectedNodes(context.liveness.in(NodeState.OFFLINE)));
+            reportLostNodes();
         }
         reportReachable();
         duties.runSoon();
         context.changedNow();
+    }
+
+    /** Reports to the channel which nodes must not be in its view. */
+    private void reportLostNodes() {
+        Set<NodeId> lost = new HashSet<>(context.liveness.in(NodeState.OFFLINE));
+        lost.addAll(departedNodes.all());
+        context.emit(new Effect.SetSuspectedNodes(lost));
     }
 
     private void suspect(NodeId node) {

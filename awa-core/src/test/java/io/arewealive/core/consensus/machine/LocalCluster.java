@@ -190,6 +190,7 @@ final class LocalCluster {
         Optional<FileLog> log = Optional.empty();
         Optional<NodeSnapshot> published = Optional.empty();
         final List<Event> events = new ArrayList<>();
+        Set<NodeId> lostNodes = Set.of();
         final List<String> logLines = new ArrayList<>();
         /** The versions of the node table that were written to the database. */
         final List<Long> storedVersions = new ArrayList<>();
@@ -778,6 +779,8 @@ final class LocalCluster {
                             0));
         } else if (effect instanceof Effect.PublishEvent happened) {
             host.events.add(happened.event());
+        } else if (effect instanceof Effect.SetSuspectedNodes lost) {
+            host.lostNodes = lost.nodes();
         } else if (effect instanceof Effect.LogLine note) {
             host.logLines.add(note.text());
         }

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -231,6 +232,30 @@ class NodeMachineTest {
         cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
         assertEquals(4, cluster.host(3).snapshot().table().nodes().size());
         assertTrue(cluster.host(3).snapshot().table().find("n9").isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void nodeThatHasLeftIsRemovedFromTheViewIfItsOwnRequestWasLost(int leaving) {
+        startThree();
+        var remaining = cluster.host(2);
+        NodeId id = cluster.host(leaving).id;
+        long token = cluster.request(
+                leaving, t -> new Input.Leave(t, Duration.ofSeconds(1).toNanos()));
+        cluster.runUntil(
+                Duration.ofSeconds(4),
+                "the leave",
+                () -> cluster.host(leaving).answers.containsKey(token));
+        cluster.run(Duration.ofMillis(100));
+        assertEquals(Set.of(), remaining.lostNodes, "it may still leave the view by itself");
+
+        cluster.deliver(remaining, new Input.ConnectionClosed(id));
+        cluster.run(Duration.ofMillis(10));
+        assertEquals(Set.of(id), remaining.lostNodes);
+
+        cluster.kill(leaving);
+        cluster.run(Duration.ofMillis(100));
+        assertEquals(Set.of(), remaining.lostNodes, "it may return");
     }
 
     @ParameterizedTest
