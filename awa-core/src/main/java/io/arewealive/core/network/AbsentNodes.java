@@ -57,6 +57,12 @@ final class AbsentNodes {
         }
     }
 
+    /** Returns whether an address is or was that of a member. */
+    synchronized boolean wasSeen(PhysicalAddress address) {
+        Member known = members.get(address);
+        return known != null && known.wasSeen();
+    }
+
     /** Returns the addresses to call now, those that were lost last first. */
     synchronized List<PhysicalAddress> toCall(Predicate<PhysicalAddress> isConnected) {
         long now = nanos.getAsLong();

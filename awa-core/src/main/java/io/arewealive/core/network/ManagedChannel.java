@@ -64,6 +64,7 @@ final class ManagedChannel implements FrameLink {
             PeerDiscovery peers = new PeerDiscovery(lookupThreads, random, threads::nowNanos);
             TcpTransport tcp = new TcpTransport(listener, threads, policy, options.keys(), peers::unreachable);
             peers.setOwnAddresses(tcp::isSelf);
+            tcp.onConnect(peers::connected);
             peers.onMissingNode(tcp::wakeTimer);
             peers.onDiscoveryRequest(listener::discoveryRequested);
             OwnAddresses own =

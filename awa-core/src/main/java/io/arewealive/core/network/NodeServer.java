@@ -177,26 +177,24 @@ final class NodeServer {
         all.forEach(NodeConnection::close);
     }
 
-    /** Sends a packet; opens a connection if there is none. */
-    void send(Address destination, byte[] data, int offset, int length) throws IOException {
-        NodeConnection connection = connectionTo(destination);
+    /** Sends a packet; opens a connection if there is none, and returns whether there was none. */
+    boolean send(Address destination, byte[] data, int offset, int length) throws IOException {
+        Optional<NodeConnection> existing = established(destination);
+        NodeConnection connection = existing.isPresent() ? existing.get() : connect(destination);
         try {
             connection.send(data, offset, length);
+            return existing.isEmpty();
         } catch (IOException e) {
             remove(connection);
             throw e;
         }
     }
 
-    private NodeConnection connectionTo(Address destination) throws IOException {
-        Optional<NodeConnection> standing = established(destination);
-        if (standing.isPresent()) {
-            return standing.get();
-        }
+    private NodeConnection connect(Address destination) throws IOException {
         ReentrantLock lock = dialLocks.computeIfAbsent(destination, unused -> new ReentrantLock());
         lock.lock();
         try {
-            standing = established(destination);
+            Optional<NodeConnection> standing = established(destination);
             return standing.isPresent() ? standing.get() : dial(destination);
         } finally {
             lock.unlock();

@@ -137,6 +137,16 @@ final class PeerDiscovery extends Discovery {
         }
     }
 
+    /**
+     * Reports that this node has opened a connection. At the address of a member, another process may listen now, which ignores messages for its
+     * predecessor and must learn of the cluster. Thread-safe.
+     */
+    void connected(PhysicalAddress address) {
+        if (absentNodes.wasSeen(address)) {
+            sendRequest(address, question(null), false);
+        }
+    }
+
     /** Reports that an address cannot be reached. Thread-safe. */
     void unreachable(PhysicalAddress address) {
         Search search = currentSearch;

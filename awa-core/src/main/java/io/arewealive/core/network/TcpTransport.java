@@ -77,6 +77,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     private final Set<Address> connectedMembers = new HashSet<>();
     private final Set<Address> formerMembers = new HashSet<>();
     private NodeConnection.DialOptions dialOptions;
+    private volatile Consumer<PhysicalAddress> connectListener = address -> {};
     private volatile Set<NodeId> lost = Set.of();
     private volatile Optional<NodeServer> server = Optional.empty();
     private volatile boolean closing;
@@ -108,6 +109,11 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     /** Returns the number of packets that were dropped because their destination did not accept them. */
     long dropped() {
         return queues.dropped();
+    }
+
+    /** Sets the listener that is called when a packet has needed a new connection. */
+    void onConnect(Consumer<PhysicalAddress> listener) {
+        connectListener = listener;
     }
 
     /** Lets discovery, merging and retransmission run at their normal intervals for a while. */
@@ -478,9 +484,14 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     }
 
     private void write(PhysicalAddress destination, ByteBuffer packet) throws Exception {
-        if (server.isPresent()) {
-            server.get()
-                    .send(destination, packet.array(), packet.arrayOffset() + packet.position(), packet.remaining());
+        if (server.isPresent()
+                && server.get()
+                        .send(
+                                destination,
+                                packet.array(),
+                                packet.arrayOffset() + packet.position(),
+                                packet.remaining())) {
+            connectListener.accept(destination);
         }
     }
 }

@@ -162,6 +162,18 @@ class PeerDiscoveryTest {
         assertEquals(members - 1, new HashSet<>(transport.notified).size());
     }
 
+    /** Messages for the former process at that address would keep the connection open, and its successor would ignore them. */
+    @Test
+    @Tag("A4")
+    void sendsRequestOverEachNewConnectionToTheAddressOfMember() {
+        installView(2);
+
+        discovery.connected(new IpAddress(7801));
+        discovery.connected(new IpAddress(7802));
+
+        assertEquals(List.of(new IpAddress(7801)), transport.addresses);
+    }
+
     /** Installs a view with this number of members, the first of which is this node. */
     private List<Address> installView(int members) {
         List<Address> all = new ArrayList<>(List.of(discovery.getAddress()));
