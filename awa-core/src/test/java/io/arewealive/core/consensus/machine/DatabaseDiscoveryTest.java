@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.InstanceEntry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
@@ -257,6 +259,52 @@ class DatabaseDiscoveryTest {
         cluster.heal();
         database.cutOff.clear();
         cluster.settle(LONG, 1, 2, 3);
+    }
+
+    /** The majority no longer monitors that node, but it has data and may recover the cluster. */
+    @Test
+    void majorityWithoutDatabaseStopsWhileDeletedNodeWaitsInTheTable() {
+        database.recover = true;
+        startThree();
+        cluster.cut(1, 3);
+        cluster.cut(2, 3);
+        database.disconnect(3);
+        cluster.runUntil(LONG, "the deletion", () -> status(1).nodes().size() == 2);
+        database.cutOff.clear();
+        cluster.run(SOON);
+        write(1, "key");
+
+        database.disconnect(1, 2);
+        cluster.run(SimDatabase.TIMEOUT.dividedBy(2).plusMillis(200));
+
+        assertProblem(1, "neither the database nor all other nodes");
+    }
+
+    @Test
+    void nodeThatHasLeftDoesNotStopTheOthersWhileTheDatabaseIsDown() {
+        database.recover = true;
+        IntStream.of(1, 2, 3).forEach(number -> cluster.join(LocalCluster.node(number), false));
+        cluster.settle(SOON, 1, 2, 3);
+        cluster.run(SOON);
+        cluster.stop(3);
+
+        database.disconnect(1, 2);
+        cluster.run(LONG);
+
+        write(1, "key");
+    }
+
+    /** In the same transaction, which therefore fails if one of them has just returned. */
+    @Test
+    void newClusterDeletesTheRowsOfGoneNodesWhenItForms() {
+        startThree();
+        IntStream.of(1, 2, 3).forEach(cluster::kill);
+        DiscoveryRow former = database.rows.get(ClusterEntry.KEY);
+
+        database.start(4);
+        cluster.runUntil(LONG, "the new epoch", () -> !former.equals(database.rows.get(ClusterEntry.KEY)));
+
+        assertEquals(Set.of(ClusterEntry.KEY, InstanceEntry.keyOf(LocalCluster.id(4))), database.rows.keySet());
     }
 
     /** Each node in turn is deleted while it is away, and must then fetch the log from a node that it once suspected. */
