@@ -21,19 +21,27 @@ final class IdleFootprintBenchmark {
 
     void measure() throws IOException, InterruptedException {
         for (String profile : context.profiles()) {
-            try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
-                cluster.servers().forEach(server -> server.setEnvironment("AWA_JAVA_OPTS", HEAP));
-                DataSeeder.writeChanges(
-                        context, cluster.first(), profile, RETAINED_CHANGES, RETAINED_CHANGES + RETAINED_CHANGES / 2);
-                cluster.start();
-                cluster.servers().forEach(AwaServerProcess::disconnect);
-                Thread.sleep(SETTLE_MILLIS);
-                measure(cluster.servers(), profile);
-            }
+            measure(profile, true);
+            measure(profile, false);
         }
     }
 
-    private void measure(List<AwaServerProcess> servers, String profile) throws IOException, InterruptedException {
+    /** @param hasMaster whether a lease is renewed. Embedded nodes have no master by default */
+    private void measure(String profile, boolean hasMaster) throws IOException, InterruptedException {
+        try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
+            cluster.servers()
+                    .forEach(server -> server.setEnvironment("AWA_JAVA_OPTS", HEAP + " -Dawa.master=" + hasMaster));
+            DataSeeder.writeChanges(
+                    context, cluster.first(), profile, RETAINED_CHANGES, RETAINED_CHANGES + RETAINED_CHANGES / 2);
+            cluster.start();
+            cluster.servers().forEach(AwaServerProcess::disconnect);
+            Thread.sleep(SETTLE_MILLIS);
+            measure(cluster.servers(), profile, hasMaster);
+        }
+    }
+
+    private void measure(List<AwaServerProcess> servers, String profile, boolean hasMaster)
+            throws IOException, InterruptedException {
         List<Double> before = servers.stream().map(AwaServerProcess::cpuSeconds).toList();
         long millis = context.options().idle().toMillis();
         Thread.sleep(millis);
@@ -43,7 +51,10 @@ final class IdleFootprintBenchmark {
             cpu.add((servers.get(i).cpuSeconds() - before.get(i)) * 60_000 / millis);
             memory.add(servers.get(i).residentMebibytes());
         }
-        context.report().addResult(MeasurementNames.IDLE_MEMORY, "MiB", profile, memory);
-        context.report().addResult(MeasurementNames.IDLE_CPU, "s", profile, cpu);
+        if (hasMaster) {
+            context.report().addResult(MeasurementNames.IDLE_MEMORY, "MiB", profile, memory);
+        }
+        String name = hasMaster ? MeasurementNames.IDLE_CPU : MeasurementNames.IDLE_CPU_WITHOUT_MASTER;
+        context.report().addResult(name, "s", profile, cpu);
     }
 }

@@ -31,6 +31,7 @@ final class MeasurementNames {
     static final String JOIN_KEYS_WITHOUT_JVM = "an empty node joins 100,000 keys, beyond JVM start";
     static final String IDLE_MEMORY = "idle with 10,000 changes, resident memory";
     static final String IDLE_CPU = "idle with 10,000 changes, CPU seconds a minute";
+    static final String IDLE_CPU_WITHOUT_MASTER = "idle without a master, CPU seconds a minute";
     static final String WRITE_1_CLIENT = "key written, one client inside the leader";
     static final String WRITE_LATENCY = "key written, one client inside the leader, median";
     static final String WRITE_64_CLIENTS = "key written, 64 clients inside the leader";
