@@ -67,7 +67,7 @@ final class GracefulLeave {
         } else if (nextNanos - context.now.nanos() <= 0) {
             nextNanos = context.now.nanos() + REPEAT_NANOS;
             if (context.isLeader()) {
-                duties.leaving(context.self());
+                duties.leaving(context.self(), context.setup.incarnation());
             } else {
                 context.leader().ifPresent(this::announce);
             }

@@ -51,7 +51,7 @@ final class LeaderDuties {
     private final RandomGenerator random;
     private final Map<NodeId, CommandId> pendingCommands = new HashMap<>();
     private final Map<NodeId, CommandId> pendingStarts = new HashMap<>();
-    private final Map<NodeId, Long> leaving = new HashMap<>();
+    private final Map<NodeId, Leave> leaving = new HashMap<>();
     private final Map<NodeId, Long> offlineSince = new HashMap<>();
     private final Map<NodeId, Long> silentSince = new HashMap<>();
     private Optional<CommandId> pendingNoop = Optional.empty();
@@ -63,6 +63,9 @@ final class LeaderDuties {
     private boolean isVoterChangePending;
     private long nextTransferNanos;
     private long nextProgressNanos;
+
+    /** When a process has announced that it stops. */
+    private record Leave(long incarnation, long sinceNanos) {}
 
     LeaderDuties(
             MachineContext context, CommandSubmissions submissions, StaleVoters staleVoters, RandomGenerator random) {
@@ -92,8 +95,8 @@ final class LeaderDuties {
     }
 
     /** A node is about to stop. */
-    void leaving(NodeId node) {
-        leaving.put(node, context.now.nanos());
+    void leaving(NodeId node, long incarnation) {
+        leaving.put(node, new Leave(incarnation, context.now.nanos()));
         nextNanos = context.now.nanos();
     }
 
@@ -107,7 +110,7 @@ final class LeaderDuties {
             return;
         }
         nextNanos = context.now.nanos() + INTERVAL_NANOS;
-        leaving.values().removeIf(since -> context.now.nanos() - since > LEAVING_NANOS);
+        leaving.entrySet().removeIf(entry -> isOver(entry.getKey(), entry.getValue()));
         if (!context.isLeader()) {
             isVoterChangePending = false;
             nextNanos = context.now.nanos() + FOLLOWER_INTERVAL_NANOS;
@@ -133,6 +136,15 @@ final class LeaderDuties {
         }
         updateVoters();
         transferLeadership();
+    }
+
+    /** Returns whether an announced stop is long past, or the node has been started again and may vote. */
+    private boolean isOver(NodeId node, Leave leave) {
+        return context.now.nanos() - leave.sinceNanos() > LEAVING_NANOS
+                || context.liveness
+                        .peer(node)
+                        .filter(peer -> peer.incarnation() > leave.incarnation())
+                        .isPresent();
     }
 
     private void updateNode(Node node) {

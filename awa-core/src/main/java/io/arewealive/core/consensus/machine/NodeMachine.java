@@ -469,7 +469,7 @@ public final class NodeMachine {
         } else if (message instanceof Message.ReadIndexReply at) {
             linearReads.answered(at);
         } else if (message instanceof Message.Leaving) {
-            duties.leaving(from);
+            duties.leaving(from, incarnation);
         } else if (message instanceof Message.Join join) {
             admission.joinRequested(from, join);
         }

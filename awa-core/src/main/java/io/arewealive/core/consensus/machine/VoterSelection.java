@@ -26,7 +26,7 @@ import java.util.TreeSet;
  * <ul>
  *   <li>One voter becomes three when two more nodes have caught up. It does not become two, since the loss of either would stop the cluster,
  *       unless only two nodes may vote and both reach a tie-breaker. They remain two as long as both have one configured, whether they reach it
- *       or not.
+ *       or not, and until a third node has caught up.
  *   <li>A voter that is about to stop is replaced by a full node that has caught up. If there is none, a permanent node remains a voter, since it
  *       will return: any majority of those who voted can continue, in whatever order they were stopped.
  *   <li>An ephemeral node that stops, and a node whose table entry was deleted, always lose their vote. The number of voters then shrinks to the
@@ -94,9 +94,11 @@ final class VoterSelection {
 
     /** Returns the second voter beside a single one, if a tie-breaker can decide which of the two continues without the other. */
     private Optional<NodeId> secondVoter(Set<NodeId> one, Set<NodeId> now, Set<NodeId> leaving, int lagAllowed) {
+        boolean isWorkingPair = now.size() == 2 && now.stream().allMatch(id -> isOnline(id) && mayVote(id));
         List<NodeId> eligible = context.state.table().view().nodes().stream()
                 .filter(node -> node.claimed() && node.votes().mayVote() && !node.witness())
                 .map(Node::id)
+                .filter(id -> !isWorkingPair || now.contains(id))
                 .toList();
         if (eligible.size() != 2 || !eligible.containsAll(one)) {
             return Optional.empty();

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that find each other through a database, in virtual time. */
@@ -88,6 +89,44 @@ class DatabaseDiscoveryTest {
         cluster.run(SimDatabase.TIMEOUT);
 
         assertTrue(database.requests <= 3 * 5, "requests: " + database.requests);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 100", "2, 100", "3, 100", "1, 1500", "2, 1500", "3, 1500"})
+    void restartedNodeVotesAgainAtOnce(int restarted, long downMillis) {
+        cluster.witness = Optional.of(new SimTieBreaker(1));
+        startThree();
+        int viewer = restarted % 3 + 1;
+        cluster.stop(restarted);
+        cluster.run(Duration.ofMillis(downMillis));
+
+        cluster.boot(cluster.host(restarted));
+
+        cluster.runUntil(
+                Duration.ofSeconds(2),
+                "three voters",
+                () -> status(viewer).voters().size() == 3);
+    }
+
+    @Test
+    void pairRemainsUntilTheThirdNodeHasCaughtUp() {
+        cluster.witness = Optional.of(new SimTieBreaker(1));
+        database.start(1, 2);
+        cluster.settle(SOON, 1, 2);
+        cluster.runUntil(SOON, "a pair", () -> status(1).voters().size() == 2);
+        database.start(3);
+        cluster.runUntil(
+                SOON,
+                "the third row",
+                () -> status(1).nodes().size() == 3 || status(2).nodes().size() == 3);
+
+        cluster.cut(1, 3);
+        cluster.cut(2, 3);
+        cluster.run(Duration.ofSeconds(2));
+        assertEquals(List.of("n1", "n2"), status(1).voters());
+
+        cluster.heal();
+        cluster.runUntil(SOON, "three voters", () -> status(1).voters().size() == 3);
     }
 
     @ParameterizedTest
