@@ -42,7 +42,7 @@ final class Admission {
             reply(from, JoinResult.ADOPT, adopted.get().toString());
         } else if (context.state.table().find(from).filter(self::equals).isPresent()) {
             reply(from, JoinResult.IN, "");
-        } else {
+        } else if (!isNameOfNewMember(self)) {
             submissions.submit(
                     new Envelope(
                             duties.newCommandId(),
@@ -52,6 +52,22 @@ final class Admission {
                     new CommandClient.Joiner(from),
                     JOIN_TIMEOUT_NANOS);
         }
+    }
+
+    /**
+     * Returns whether another node has the name and is running, which the log does not say yet. It would count as gone and be replaced, so the
+     * request is ignored until it is repeated.
+     */
+    private boolean isNameOfNewMember(Node joining) {
+        return context.state
+                .table()
+                .view()
+                .find(joining.name())
+                .map(Node::id)
+                .filter(id -> !id.equals(joining.id())
+                        && context.state.nodeCondition(id).isEmpty())
+                .filter(id -> id.equals(context.self()) || context.view.contains(id))
+                .isPresent();
     }
 
     /**

@@ -117,6 +117,35 @@ class ArrivalTest {
         assertTrue(first.clusterId.isPresent());
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 10, 50, 100, 200, 400})
+    void secondNodeWithTheSameNameDoesNotReplaceOneThatHasJustStarted(long delayMillis) {
+        Node first = LocalCluster.node(1, Lifetime.EPHEMERAL);
+        var host = cluster.start(first, true);
+        cluster.runUntil(
+                SOON,
+                "the first row",
+                () -> host.published.filter(NodeSnapshot::joined).isPresent());
+        cluster.run(Duration.ofMillis(delayMillis));
+
+        var second = cluster.join(
+                new Node(
+                        LocalCluster.id(2),
+                        "n1",
+                        "127.0.0.1",
+                        7802,
+                        Lifetime.EPHEMERAL,
+                        Votes.AUTO,
+                        false,
+                        true,
+                        false),
+                false);
+        cluster.run(Duration.ofSeconds(3));
+
+        assertEquals(List.of(first), host.snapshot().table().nodes());
+        assertTrue(second.snapshot().refusal().isPresent());
+    }
+
     @Test
     @Tag("A4")
     void firstNodeBootstrapsWithoutContactAndOthersJoin() {
