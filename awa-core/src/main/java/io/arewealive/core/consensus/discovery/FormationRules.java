@@ -44,6 +44,11 @@ public record FormationRules(boolean recover, boolean hasJoinAddresses) {
                     "a node of the cluster has sent messages, but is not registered in the database",
                     "if it has stopped, wait " + timeout + "; otherwise check that it reaches the same database");
         }
+        if (hasJoinAddresses && view.cluster().isEmpty() && !own.hasData()) {
+            return waitBecause(
+                    "no cluster is registered in the database, and none answers at the addresses in awa.join",
+                    "start the nodes of that cluster; to form a new one, remove awa.join");
+        }
         boolean mayExist = view.cluster().isPresent() || hasJoinAddresses || !others.isEmpty();
         if ((mayExist && view.wasClusterActive()) || (isCurrent(view, own) && hasRunningQuorum(view, voters))) {
             return waitBecause("the cluster may still have a quorum", "wait " + timeout + " (awa.discovery.timeout)");

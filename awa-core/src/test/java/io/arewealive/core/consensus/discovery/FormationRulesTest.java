@@ -69,6 +69,20 @@ class FormationRulesTest {
         assertEquals(waits, obstacle().isPresent());
     }
 
+    /** As during the change of a running cluster to a database, if its nodes are paused or cut off. */
+    @Test
+    void newNodeWithJoinAddressesNeverFormsTheFirstCluster() {
+        var empty = new InstanceEntry(id(9), "127.0.0.1:7809", false, TIMEOUT, false, Progress.NONE);
+        for (long second = 0; second < 3 * TIMEOUT.toSeconds(); second++) {
+            view.read(List.of(), TIMEOUT, Duration.ofSeconds(second).toNanos());
+        }
+
+        assertTrue(new FormationRules(true, true)
+                .obstacle(view, empty, Membership.none())
+                .isPresent());
+        assertEquals(Optional.empty(), new FormationRules(true, false).obstacle(view, empty, Membership.none()));
+    }
+
     @Test
     void failedReadStartsTheTimeoutAgain() {
         run(Duration.ofSeconds(1), entry(2, 50));
