@@ -21,6 +21,7 @@ final class ActiveTasks {
 
     private final Failover failover;
     private final ConfigurableEnvironment environment;
+    private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     private final RunningCalls calls = new RunningCalls();
     private final Map<String, Leadership> leaderOnly = new ConcurrentHashMap<>();
     private final List<Leadership> whileLeader = new CopyOnWriteArrayList<>();
@@ -35,6 +36,16 @@ final class ActiveTasks {
         TaskMethod.findAll(beans, LeaderOnly.class).forEach(task -> leadership(task.annotation()));
         TaskMethod.findAll(beans, WhileLeader.class).forEach(this::runWhileLeader);
         TaskMethod.findAll(beans, ClusterScheduled.class).forEach(this::schedule);
+        if (!whileLeader.isEmpty() || !jobs.isEmpty()) {
+            keepProcessAlive();
+        }
+    }
+
+    /** As with {@code @Scheduled}, an application without a web server must not end while it has tasks. The node has only daemon threads. */
+    private void keepProcessAlive() {
+        var thread = new Thread(stopped::join, "awa-keep-alive");
+        thread.setDaemon(false);
+        thread.start();
     }
 
     void proceedIfLeader(LeaderOnly annotation, MethodInvocation invocation) throws Throwable {
@@ -50,6 +61,7 @@ final class ActiveTasks {
      * same work meanwhile. The result completes when all calls have ended.
      */
     CompletableFuture<?> stop() {
+        stopped.complete(true);
         jobs.values().forEach(Registration::close);
         CompletableFuture<?> ended = calls.close();
         whileLeader.forEach(Leadership::close);

@@ -10,6 +10,7 @@ import io.arewealive.Awa;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -74,6 +75,20 @@ class AnnotatedTasksIT {
                 journal.events.add("ready");
             };
         }
+    }
+
+    @Test
+    void tasksKeepTheProcessAliveUntilShutdown() {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        var application = applications.start(List.of(Journal.class, Tasks.class), "awa.first=true");
+        List<Thread> keepers = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !thread.isDaemon() && thread.getName().startsWith("awa-") && !before.contains(thread))
+                .toList();
+        assertEquals(1, keepers.size(), keepers::toString);
+
+        application.close();
+
+        awaiting().until(() -> !keepers.get(0).isAlive());
     }
 
     @Test
