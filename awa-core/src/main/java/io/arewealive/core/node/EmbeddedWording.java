@@ -33,6 +33,8 @@ final class EmbeddedWording implements UnaryOperator<String> {
             rule("awa member (add|remove)", "log().$1(…)"),
             rule("awa maintenance off package\\." + VALUE, "maintenance().endFor(…)"),
             rule("awa maintenance off " + VALUE, "maintenance().end(…)"),
+            rule("the key file that awa init created", "the key file of the cluster"),
+            rule("awa kv unset --force " + VALUE, "keyValue().unset(\"$1\")"),
             rule("awa kv lease grant", "keyValue().grant(…)"),
             rule("awa kv lease revoke", "KvWrite.Revoke"),
             rule("awa kv list " + VALUE, "keyValue().list(\"$1\")"),

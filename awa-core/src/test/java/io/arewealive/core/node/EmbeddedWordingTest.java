@@ -19,6 +19,8 @@ class EmbeddedWordingTest {
         (awa member remove),                             | (log().remove(…)),
         with: awa maintenance off --all                  | with: maintenance().end(…)
         (-Xmx; for awa server in AWA_JAVA_OPTS)          | (-Xmx)
+        or with awa kv unset --force awa/schedule/f      | or with keyValue().unset("awa/schedule/f")
+        set the key file that awa init created in        | set the key file of the cluster in
         awa recover --force --data /data                 | awa recover --force --data /data
         """)
     void namesTheJavaCallWhereThereIsOne(String message, String expected) {

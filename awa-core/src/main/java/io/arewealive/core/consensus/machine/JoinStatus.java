@@ -91,6 +91,12 @@ final class JoinStatus {
                 .ifPresent(address -> reasons.add(address + " is this host, but this node listens on "
                         + context.setup.self().address()));
         mismatch().map(Problem::message).ifPresent(reasons::add);
+        if (reasons.isEmpty()
+                && isAlone()
+                && !usesDatabase()
+                && context.setup.join().isEmpty()) {
+            reasons.add("no setting says how to find one");
+        }
         if (reasons.isEmpty()) {
             reasons.add(
                     isAlone() && !usesDatabase()
@@ -119,7 +125,7 @@ final class JoinStatus {
                 .or(() -> portMismatch()
                         .map(unused -> "correct the port in awa.join or awa.node.port, and start it again"))
                 .orElseGet(() -> context.setup.join().isEmpty()
-                        ? "set awa.join to a node of the cluster, or awa.first=true on the first node"
+                        ? "set awa.join to a node of the cluster, or awa.first=true on the first node; instances with a common database can use awa.discovery=database"
                         : "make sure that " + String.join(", ", context.setup.join()) + " are running and reachable");
     }
 
