@@ -484,13 +484,12 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     }
 
     private void write(PhysicalAddress destination, ByteBuffer packet) throws Exception {
-        if (server.isPresent()
-                && server.get()
-                        .send(
-                                destination,
-                                packet.array(),
-                                packet.arrayOffset() + packet.position(),
-                                packet.remaining())) {
+        if (server.isEmpty()) {
+            return;
+        }
+        int offset = packet.arrayOffset() + packet.position();
+        boolean hasConnected = server.get().send(destination, packet.array(), offset, packet.remaining());
+        if (hasConnected) {
             connectListener.accept(destination);
         }
     }

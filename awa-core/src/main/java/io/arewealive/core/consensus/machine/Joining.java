@@ -82,8 +82,7 @@ final class Joining {
         }
         nextNanos = context.now.nanos() + ATTEMPT_NANOS;
         if (candidates.isEmpty()) {
-            candidates = new ArrayList<>(context.view);
-            candidates.remove(context.self());
+            candidates = new ArrayList<>(context.otherNodes);
             shuffle(candidates, random);
             members.retainAll(context.view);
             candidates.sort(Comparator.comparing(members::contains));

@@ -201,7 +201,7 @@ final class LeaderDuties {
     private void recordProgress(NodeId voter) {
         NodeProgress reported = progressOf(voter);
         NodeProgress recorded = context.state.progress(voter);
-        boolean lost = !voter.equals(context.self()) && !context.liveness.isOnline(voter);
+        boolean lost = !context.isOnline(voter);
         boolean changed = nextProgressNanos - context.now.nanos() <= 0
                 && recorded.applied() < context.state.lastChangeIndex()
                 && context.raft.membership().voters().size() > 1;
@@ -293,7 +293,7 @@ final class LeaderDuties {
 
     private Optional<NodeId> mostCaughtUp(Set<NodeId> successors) {
         return successors.stream()
-                .filter(id -> context.liveness.in(NodeState.ONLINE).contains(id))
+                .filter(context.liveness::isOnline)
                 .max((a, b) -> Long.compare(matched(a), matched(b)));
     }
 

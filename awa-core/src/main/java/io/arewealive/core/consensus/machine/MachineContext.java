@@ -218,6 +218,11 @@ final class MachineContext {
         return isOutdated ? raft.leader().filter(liveness::isOnline) : raft.leader();
     }
 
+    /** Returns whether a node is this one, or online as observed by this one. */
+    boolean isOnline(NodeId id) {
+        return id.equals(self()) || liveness.isOnline(id);
+    }
+
     boolean isSynced() {
         return caughtUp && raft.quorum() && disk == DiskState.WORKS;
     }

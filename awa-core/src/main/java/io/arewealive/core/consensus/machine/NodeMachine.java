@@ -511,7 +511,7 @@ public final class NodeMachine {
         context.emit(new Effect.LogLine(
                 Severity.INFO, "uses id=" + id + ", which was reserved for its name, instead of id=" + context.self()));
         context.setup = context.setup.renamed(id);
-        context.view(context.view);
+        context.view(context.view); // the other nodes depend on the id of this one
         restart(RecoveredState.empty());
         joining.renamed();
         context.changedNow();

@@ -37,7 +37,7 @@ final class Quorum {
 
     private List<NodeId> reachable(Collection<NodeId> voters) {
         List<NodeId> reachable = new ArrayList<>(voters);
-        reachable.removeIf(id -> !id.equals(context.self()) && !context.liveness.isOnline(id));
+        reachable.removeIf(id -> !context.isOnline(id));
         return reachable;
     }
 

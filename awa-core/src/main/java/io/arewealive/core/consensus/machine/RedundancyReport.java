@@ -3,7 +3,6 @@ package io.arewealive.core.consensus.machine;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.util.List;
@@ -30,7 +29,7 @@ final class RedundancyReport {
             return Optional.empty();
         }
         Set<NodeId> voters = membership.voters();
-        List<NodeId> online = voters.stream().filter(this::isOnline).toList();
+        List<NodeId> online = voters.stream().filter(context::isOnline).toList();
         boolean isPair = voters.size() == 2
                 && online.size()
                         == 2; // the tie-breaker decides which one continues; TwoNodeQuorum reports its problems
@@ -43,7 +42,7 @@ final class RedundancyReport {
     private Optional<Problem> forSingleVoter(NodeId voter) {
         List<Node> rows = context.state.table().view().nodes();
         List<Node> others = rows.stream()
-                .filter(node -> !node.id().equals(voter) && isOnline(node.id()))
+                .filter(node -> !node.id().equals(voter) && context.isOnline(node.id()))
                 .toList();
         long couldVote = others.stream().filter(node -> node.votes().mayVote()).count();
         if (couldVote >= 2 && context.tuning.votersMax() > 1) {
@@ -92,11 +91,6 @@ final class RedundancyReport {
 
     private String names(List<NodeId> ids, String between) {
         return ids.stream().map(context::nameOf).sorted().collect(Collectors.joining(between));
-    }
-
-    private boolean isOnline(NodeId id) {
-        return id.equals(context.self())
-                || context.liveness.in(NodeState.ONLINE).contains(id);
     }
 
     private String address() {

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine;
 
-import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.NodeFacts;
@@ -8,7 +7,6 @@ import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
-import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,7 +92,7 @@ final class VoterSelection {
 
     /** Returns the second voter beside a single one, if a tie-breaker can decide which of the two continues without the other. */
     private Optional<NodeId> secondVoter(Set<NodeId> one, Set<NodeId> now, Set<NodeId> leaving, int lagAllowed) {
-        boolean isWorkingPair = now.size() == 2 && now.stream().allMatch(id -> isOnline(id) && mayVote(id));
+        boolean isWorkingPair = now.size() == 2 && now.stream().allMatch(id -> context.isOnline(id) && mayVote(id));
         List<NodeId> eligible = context.state.table().view().nodes().stream()
                 .filter(node -> node.claimed() && node.votes().mayVote() && !node.witness())
                 .map(Node::id)
@@ -156,7 +154,7 @@ final class VoterSelection {
     /** Sorts nodes by their value as voters, the least valuable first. */
     private List<NodeId> leastValuableFirst(Set<NodeId> nodes) {
         List<NodeId> byValue = new ArrayList<>(nodes);
-        byValue.sort(Comparator.comparing((NodeId id) -> isOnline(id))
+        byValue.sort(Comparator.comparing((NodeId id) -> context.isOnline(id))
                 .thenComparing(id -> !isWitness(id))
                 .thenComparing(this::isAdded)
                 .thenComparing(id -> id.equals(context.self()))
@@ -174,7 +172,7 @@ final class VoterSelection {
             if (!now.contains(node.id())
                     && !leaving.contains(node.id())
                     && mayVote(node.id())
-                    && isOnline(node.id())
+                    && context.isOnline(node.id())
                     && canWrite(node.id())
                     && caughtUp) {
                 candidates.add(node.id());
@@ -187,7 +185,7 @@ final class VoterSelection {
     private void updateAbsences(Set<NodeId> voters) {
         awaySince.keySet().retainAll(voters);
         for (NodeId id : voters) {
-            if (isOnline(id) && canWrite(id)) {
+            if (context.isOnline(id) && canWrite(id)) {
                 awaySince.remove(id);
             } else {
                 awaySince.putIfAbsent(id, context.now.nanos());
@@ -219,15 +217,6 @@ final class VoterSelection {
 
     private boolean isWitness(NodeId id) {
         return Roles.isWitness(context, id);
-    }
-
-    private boolean isOnline(NodeId id) {
-        return id.equals(context.self())
-                || context.liveness
-                        .peer(id)
-                        .map(Peer::state)
-                        .filter(NodeState.ONLINE::equals)
-                        .isPresent();
     }
 
     private boolean canWrite(NodeId id) {
