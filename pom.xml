@@ -75,6 +75,7 @@
     <awa.tests.only></awa.tests.only>
     <awa.tests.excluded>long,netns</awa.tests.excluded>
 
+    <awa.tests.server-forks>4</awa.tests.server-forks>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.12.10</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
@@ -783,6 +784,8 @@
       <properties>
         <awa.tests.only>netns</awa.tests.only>
         <awa.tests.excluded></awa.tests.excluded>
+        <!-- All these tests use the same namespaces and addresses. -->
+        <awa.tests.server-forks>1</awa.tests.server-forks>
       </properties>
     </profile>
   </profiles>

@@ -89,7 +89,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Servers with ports of their own (io.arewealive.proof.Ports): mostly they wait for each other. -->
-          <forkCount>4</forkCount>
+          <forkCount>${awa.tests.server-forks}</forkCount>
         </configuration>
       </plugin>
       <plugin>
