@@ -1,5 +1,6 @@
 package io.arewealive.status;
 
+import io.arewealive.heartbeat.StateCode;
 import java.util.Locale;
 
 /** The severity of a problem, in ascending order. */
@@ -10,6 +11,15 @@ public enum Severity {
     WARNING,
     /** Something is down. Exit code 2 of {@code awa status}. */
     CRITICAL;
+
+    /** Returns the severity of the state of a service, an instance or a check. */
+    public static Severity of(StateCode code) {
+        return switch (code) {
+            case RUNNING, STARTING, STOPPING, INSTALLING, REMOVING, DELAYED -> INFO;
+            case CERTIFICATE_ENDS, DEGRADED, UNKNOWN, PENDING, NO_HEARTBEAT, NOT_UNDERSTOOD, REFUSED -> WARNING;
+            case STATEMENT_FAILED, DATABASE_SILENT, MEMCACHED_SILENT, STOPPED, SILENT, WRONG_ANSWER -> CRITICAL;
+        };
+    }
 
     /** Returns the value in JSON and MBeans, in lower case. */
     public String word() {

@@ -2,7 +2,7 @@ package io.arewealive.standalone;
 
 /**
  * Exit codes that scripts rely on. Those of replicated commands are in {@link io.arewealive.standalone.text.Outcomes}, those of {@code awa
- * status} in {@link io.arewealive.standalone.text.Health}.
+ * status} in {@link io.arewealive.status.Health}.
  */
 final class Exit {
 

@@ -1,16 +1,14 @@
 package io.arewealive.standalone;
 
 import io.arewealive.event.Event;
-import io.arewealive.event.EventStream;
-import io.arewealive.event.EventType;
-import io.arewealive.event.Events;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.history.CurrentPlacement;
+import io.arewealive.history.History;
+import io.arewealive.history.MonitoredTarget;
+import io.arewealive.history.StoredEvents;
 import io.arewealive.jmx.Server;
 import io.arewealive.node.NodeId;
-import io.arewealive.standalone.history.CurrentPlacement;
-import io.arewealive.standalone.history.History;
-import io.arewealive.standalone.history.MonitoredTarget;
 import io.arewealive.standalone.text.HistoryJson;
 import io.arewealive.standalone.text.HistoryTable;
 import io.arewealive.standalone.text.JsonText;
@@ -18,9 +16,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,9 +28,6 @@ import picocli.CommandLine.Parameters;
         name = "history",
         description = "Show outages, the availability of nodes and services, and where packages ran.")
 final class HistoryCommand extends ServerCommand {
-
-    private static final int MAX_EVENTS_PER_READ = 5_000;
-    private static final int MAX_LOCAL_EVENTS = 1_000;
 
     @Parameters(
             arity = "0..1",
@@ -66,9 +59,13 @@ final class HistoryCommand extends ServerCommand {
                             + "\"; see awa node list, awa package status, awa leadership list, awa services status and awa check list");
         }
         Instant start = status.takenAt().minus(since);
-        List<Event> events = since(server.events(), start);
+        List<Event> events = StoredEvents.since(server.events(), start);
         History history = History.of(
-                        start, status.takenAt(), events, status.nodes(), withoutQuorumSince(server, status, events))
+                        start,
+                        status.takenAt(),
+                        events,
+                        status.nodes(),
+                        StoredEvents.withoutQuorumSince(server.events(), status, events))
                 .with(placements, events)
                 .withTargets(monitored, events)
                 .only(node -> name == null || isNamed(node.id(), node.name()));
@@ -121,46 +118,5 @@ final class HistoryCommand extends ServerCommand {
         boolean runs = each.state() == PackageState.RUNNING || each.state() == PackageState.DEGRADED;
         return new CurrentPlacement(
                 true, each.name(), each.node().filter(node -> runs), each.state() == PackageState.HALTED);
-    }
-
-    /** Returns the events since a time, preceded by the last one before it, if any. */
-    private static List<Event> since(Events events, Instant asked) {
-        long low = 0;
-        long high = events.last(EventStream.CLUSTER);
-        while (low < high) {
-            long middle = (low + high) >>> 1;
-            List<Event> next = events.since(EventStream.CLUSTER, middle, 1);
-            boolean before = !next.isEmpty() && next.get(next.size() - 1).time().isBefore(asked);
-            low = before ? middle + 1 : low;
-            high = before ? high : middle;
-        }
-        List<Event> found = new ArrayList<>();
-        long number = Math.max(0, low - 1);
-        List<Event> page;
-        do {
-            page = events.since(EventStream.CLUSTER, number, MAX_EVENTS_PER_READ);
-            found.addAll(page);
-            number = page.isEmpty() ? number : page.get(page.size() - 1).number();
-        } while (page.size() >= MAX_EVENTS_PER_READ);
-        return found;
-    }
-
-    /** Returns since when there has been no quorum. If this server no longer knows, this is the time of the last event of the cluster. */
-    private static Optional<Instant> withoutQuorumSince(Server server, ClusterStatus status, List<Event> events) {
-        if (status.quorum()) {
-            return Optional.empty();
-        }
-        long last = server.events().last(EventStream.LOCAL);
-        List<Event> recent =
-                server.events().since(EventStream.LOCAL, Math.max(0, last - MAX_LOCAL_EVENTS), MAX_LOCAL_EVENTS);
-        Optional<Instant> lost = Optional.empty();
-        for (Event event : recent) {
-            if (event.type() == EventType.QUORUM) {
-                boolean hasQuorum = "true".equals(event.details().get("quorum"));
-                lost = hasQuorum ? Optional.empty() : lost.or(() -> Optional.of(event.time()));
-            }
-        }
-        return lost.or(() -> events.stream().map(Event::time).reduce((a, b) -> b))
-                .or(() -> Optional.of(Instant.EPOCH));
     }
 }

@@ -12,9 +12,9 @@ import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
 import io.arewealive.node.NodeTable;
+import io.arewealive.proof.Statuses;
 import io.arewealive.standalone.control.Access;
 import io.arewealive.standalone.control.Servers;
-import io.arewealive.standalone.text.Pictures;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class FakeServers implements Servers {
     final Settings settings = Mockito.mock(Settings.class);
     final List<String> requests = new ArrayList<>();
 
-    private ClusterStatus status = Pictures.cluster(List.of(Pictures.node("db-1", NodeState.ONLINE, "")));
+    private ClusterStatus status = Statuses.cluster(List.of(Statuses.node("db-1", NodeState.ONLINE, "")));
     private Optional<Log> log = Optional.empty();
     private Optional<RuntimeException> failure = Optional.empty();
     private CountDownLatch mayRespond = new CountDownLatch(0);

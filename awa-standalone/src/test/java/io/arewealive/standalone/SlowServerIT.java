@@ -8,7 +8,7 @@ import io.arewealive.core.consensus.step.StatusCodec;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
-import io.arewealive.standalone.text.Pictures;
+import io.arewealive.proof.Statuses;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import java.io.DataInputStream;
@@ -39,7 +39,7 @@ class SlowServerIT {
     private static final int RESPONSE_MAGIC = 0x41574161;
     private static final int REQUEST_BYTES = 21;
     private static final ClusterStatus PEER_STATUS =
-            Pictures.cluster(List.of(Pictures.node("db-1", NodeState.OFFLINE, "unreachable")));
+            Statuses.cluster(List.of(Statuses.node("db-1", NodeState.OFFLINE, "unreachable")));
 
     private final CountDownLatch localMayRespond = new CountDownLatch(1);
     private final CountDownLatch peerWasQueried = new CountDownLatch(1);

@@ -1,12 +1,12 @@
 package io.arewealive.standalone.text;
 
-import io.arewealive.standalone.history.History;
-import io.arewealive.standalone.history.NodeHistory;
-import io.arewealive.standalone.history.Outage;
-import io.arewealive.standalone.history.PlacementHistory;
-import io.arewealive.standalone.history.PlacementPeriod;
-import io.arewealive.standalone.history.PlacementPeriod.Place;
-import io.arewealive.standalone.history.Span;
+import io.arewealive.history.History;
+import io.arewealive.history.NodeHistory;
+import io.arewealive.history.Outage;
+import io.arewealive.history.PlacementHistory;
+import io.arewealive.history.PlacementPeriod;
+import io.arewealive.history.PlacementPeriod.Place;
+import io.arewealive.history.Span;
 import io.arewealive.text.Printable;
 import io.arewealive.text.TextTable;
 import java.time.Duration;

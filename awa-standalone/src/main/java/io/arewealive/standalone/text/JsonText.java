@@ -1,31 +1,23 @@
 package io.arewealive.standalone.text;
 
-import io.arewealive.show.Column;
 import io.arewealive.show.Columns;
+import io.arewealive.show.Documents;
 import jakarta.json.Json;
-import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.json.JsonWriter;
 import jakarta.json.stream.JsonGenerator;
 import java.io.StringWriter;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /** Converts Java values to JSON. */
 public final class JsonText {
 
-    private static final int DECIMALS = 3;
     private static final Pattern CONTROLS = Pattern.compile("[\\x7f-\\x9f]");
 
     private JsonText() {}
@@ -42,21 +34,7 @@ public final class JsonText {
 
     /** Returns an object with all columns. Unknown values are {@code null}, and so is a nested object without any known value. */
     public static <T> JsonObject object(Columns<T> columns, T of) {
-        Map<String, Object> members = new LinkedHashMap<>();
-        Map<String, Map<String, Object>> parts = new HashMap<>();
-        for (Column<T> column : columns.all()) {
-            Object value = column.read(of).map(JsonText::plain).orElse(JsonValue.NULL);
-            int point = column.name().indexOf('.');
-            if (point < 0) {
-                members.put(column.name(), value);
-            } else {
-                String part = column.name().substring(0, point);
-                Map<String, Object> within = parts.computeIfAbsent(part, any -> new LinkedHashMap<>());
-                within.put(column.name().substring(point + 1), value);
-                members.merge(part, value == JsonValue.NULL ? value : within, (is, now) -> is == within ? is : now);
-            }
-        }
-        return Json.createObjectBuilder(members).build();
+        return Json.createObjectBuilder(Documents.of(columns, of)).build();
     }
 
     /** Returns an object with a single list, which contains such an object for each value. */
@@ -66,14 +44,6 @@ public final class JsonText {
 
     static <T> JsonValue objects(Columns<T> columns, Collection<T> all) {
         return array(all.stream().map(of -> object(columns, of)).toList());
-    }
-
-    /** Converts types that JSON does not support. */
-    private static Object plain(Object value) {
-        if (value instanceof Double real) {
-            return number(OptionalDouble.of(real));
-        }
-        return value instanceof Instant ? value.toString() : value;
     }
 
     static JsonValue text(String text) {
@@ -92,24 +62,10 @@ public final class JsonText {
         return time.map(JsonText::time).orElse(JsonValue.NULL);
     }
 
-    static JsonValue number(OptionalLong number) {
-        return number.isPresent() ? Json.createValue(number.getAsLong()) : JsonValue.NULL;
-    }
-
-    static JsonValue number(OptionalDouble number) {
-        return number.isPresent() && Double.isFinite(number.getAsDouble())
-                ? decimal(number.getAsDouble())
-                : JsonValue.NULL;
-    }
-
     static JsonValue array(Collection<? extends JsonValue> values) {
         var array = Json.createArrayBuilder();
         values.forEach(array::add);
         return array.build();
-    }
-
-    private static JsonNumber decimal(double number) {
-        return Json.createValue(BigDecimal.valueOf(number).setScale(DECIMALS, RoundingMode.HALF_EVEN));
     }
 
     private static String write(JsonObject object, Map<String, ?> settings) {

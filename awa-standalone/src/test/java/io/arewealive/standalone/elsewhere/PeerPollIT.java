@@ -8,7 +8,7 @@ import io.arewealive.core.network.StatusClient;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
-import io.arewealive.standalone.text.Pictures;
+import io.arewealive.proof.Statuses;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import java.io.DataInputStream;
@@ -39,9 +39,9 @@ class PeerPollIT {
     private static final int REQUEST_BYTES = 21;
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(60);
     private static final ClusterStatus WITH_QUORUM =
-            Pictures.cluster(List.of(Pictures.node("db-1", NodeState.ONLINE, "")));
+            Statuses.cluster(List.of(Statuses.node("db-1", NodeState.ONLINE, "")));
     private static final ClusterStatus WITHOUT_QUORUM =
-            Pictures.cluster(List.of(Pictures.node("db-1", NodeState.OFFLINE, "")), false, false);
+            Statuses.cluster(List.of(Statuses.node("db-1", NodeState.OFFLINE, "")), false, false);
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<ServerSocket> sockets = new ArrayList<>();

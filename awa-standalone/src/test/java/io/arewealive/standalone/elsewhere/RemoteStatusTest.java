@@ -3,9 +3,9 @@ package io.arewealive.standalone.elsewhere;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.standalone.text.Health;
-import io.arewealive.standalone.text.Pictures;
+import io.arewealive.proof.Statuses;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Health;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 
 class RemoteStatusTest {
 
-    private static final NodeStatus DB_1 = Pictures.node("db-1", NodeState.ONLINE, "");
-    private static final NodeStatus DB_2 = Pictures.node("db-2", NodeState.ONLINE, "");
+    private static final NodeStatus DB_1 = Statuses.node("db-1", NodeState.ONLINE, "");
+    private static final NodeStatus DB_2 = Statuses.node("db-2", NodeState.ONLINE, "");
     private static final Problem LOST = new Problem(Severity.CRITICAL, "db-9", "offline", "");
     private static final Problem KNOWN = new Problem(Severity.INFO, "cluster", "the loss of …", "");
 
     @Test
     void ordersLocalServerProblemBySeverity() {
         ClusterStatus marked =
-                RemoteStatus.of(Pictures.cluster(List.of(DB_1, DB_2), LOST, KNOWN), "db-2", "db-1 at a:1");
+                RemoteStatus.of(Statuses.cluster(List.of(DB_1, DB_2), LOST, KNOWN), "db-2", "db-1 at a:1");
 
         assertEquals(
                 List.of("db-9", "db-2", "cluster"),
@@ -33,7 +33,7 @@ class RemoteStatusTest {
 
     @Test
     void warnsOfLocalServerWhenOthersAreHealthy() {
-        ClusterStatus marked = RemoteStatus.of(Pictures.cluster(List.of(DB_1, DB_2)), "db-2", "db-1 at a:1");
+        ClusterStatus marked = RemoteStatus.of(Statuses.cluster(List.of(DB_1, DB_2)), "db-2", "db-1 at a:1");
 
         assertEquals(Health.WARNING, Health.of(marked));
         assertEquals(marked.nodes(), List.of(DB_1, DB_2));
@@ -41,7 +41,7 @@ class RemoteStatusTest {
 
     @Test
     void ignoresLocalServerInMaintenance() {
-        ClusterStatus seen = Pictures.cluster(List.of(DB_1, Pictures.inMaintenance(DB_2, false)));
+        ClusterStatus seen = Statuses.cluster(List.of(DB_1, Statuses.inMaintenance(DB_2, false)));
 
         assertEquals(Health.OK, Health.of(RemoteStatus.of(seen, "db-2", "db-1 at a:1")));
     }

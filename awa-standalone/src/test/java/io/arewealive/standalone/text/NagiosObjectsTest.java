@@ -1,13 +1,14 @@
 package io.arewealive.standalone.text;
 
-import static io.arewealive.standalone.text.Pictures.cluster;
-import static io.arewealive.standalone.text.Pictures.node;
+import static io.arewealive.proof.Statuses.cluster;
+import static io.arewealive.proof.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
+import io.arewealive.proof.Statuses;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import java.util.List;
@@ -121,7 +122,7 @@ class NagiosObjectsTest {
     @Test
     void putsIpv6AddressInBracketsBeforePort() {
         var node = NodeStatus.unknown(
-                new NodeId(new UUID(1, 6)), "db-6", "fd00::6", 7800, Lifetime.PERMANENT, Pictures.NOON, "");
+                new NodeId(new UUID(1, 6)), "db-6", "fd00::6", 7800, Lifetime.PERMANENT, Statuses.NOON, "");
 
         List<String> lines = NagiosObjects.of(cluster(List.of(node)), List.of()).icinga();
 

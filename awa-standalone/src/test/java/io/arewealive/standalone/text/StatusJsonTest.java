@@ -1,9 +1,10 @@
 package io.arewealive.standalone.text;
 
-import static io.arewealive.standalone.text.Pictures.cluster;
-import static io.arewealive.standalone.text.Pictures.node;
+import static io.arewealive.proof.Statuses.cluster;
+import static io.arewealive.proof.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.proof.Statuses;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class StatusJsonTest {
 
     private static final JsonObject JSON = StatusJson.of(cluster(
-            List.of(node("db-1", NodeState.ONLINE, ""), Pictures.unknownNode("db-9")),
+            List.of(node("db-1", NodeState.ONLINE, ""), Statuses.unknownNode("db-9")),
             new Problem(Severity.WARNING, "db-9", "was never heard", "start it")));
 
     @Test
@@ -116,7 +117,7 @@ class StatusJsonTest {
     @Tag("C8")
     void includesTokensOfMasterAndLeaderships() {
         JsonObject withLeadership = StatusJson.of(cluster(List.of())
-                .with(Section.LEADERSHIPS, List.of(Pictures.leadership("master"), Pictures.leadership("report"))));
+                .with(Section.LEADERSHIPS, List.of(Statuses.leadership("master"), Statuses.leadership("report"))));
 
         assertEquals(
                 "{\"node\":\"db-1\",\"token\":17,\"since\":\"2026-11-20T12:00:00Z\"}",
@@ -131,7 +132,7 @@ class StatusJsonTest {
     @Test
     void writesUnknownMasterAsNull() {
         JsonObject withoutLeader = StatusJson.of(cluster(List.of())
-                .with(Section.LEADERSHIPS, List.of(Pictures.vacantLeadership("master", "an election"))));
+                .with(Section.LEADERSHIPS, List.of(Statuses.vacantLeadership("master", "an election"))));
 
         assertEquals(JsonValue.NULL, JSON.get("master"));
         assertEquals(JsonValue.NULL, withoutLeader.get("master"));

@@ -1,12 +1,13 @@
 package io.arewealive.standalone.text;
 
-import static io.arewealive.standalone.text.Pictures.cluster;
-import static io.arewealive.standalone.text.Pictures.node;
+import static io.arewealive.proof.Statuses.cluster;
+import static io.arewealive.proof.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.node.Lifetime;
+import io.arewealive.proof.Statuses;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -47,9 +48,9 @@ class StatusTableTest {
 
     @Test
     void showsMasterInFirstLine() {
-        var withMaster = MIXED.with(Section.LEADERSHIPS, List.of(Pictures.leadership("master")));
+        var withMaster = MIXED.with(Section.LEADERSHIPS, List.of(Statuses.leadership("master")));
         var withoutMaster =
-                MIXED.with(Section.LEADERSHIPS, List.of(Pictures.vacantLeadership("master", "an election")));
+                MIXED.with(Section.LEADERSHIPS, List.of(Statuses.vacantLeadership("master", "an election")));
 
         assertTrue(
                 StatusTable.lines(withMaster, false, false).get(0).contains(", leader db-1, master db-1, version 17;"));
@@ -118,7 +119,7 @@ class StatusTableTest {
 
     @Test
     void showsUnknownValuesAsDash() {
-        String line = StatusTable.lines(cluster(List.of(Pictures.unknownNode("db-9"))), true, false)
+        String line = StatusTable.lines(cluster(List.of(Statuses.unknownNode("db-9"))), true, false)
                 .get(2);
 
         assertTrue(line.contains("Unknown  none  -        -        -"), line);
@@ -126,7 +127,7 @@ class StatusTableTest {
 
     @Test
     void reportsLostQuorumAndUnsyncedViewerInFirstLine() {
-        String line = StatusTable.lines(Pictures.cluster(List.of(), false, false), false, false)
+        String line = StatusTable.lines(Statuses.cluster(List.of(), false, false), false, false)
                 .get(0);
 
         assertTrue(line.contains("no leader, NO QUORUM, version 17, NOT SYNCED"), line);

@@ -9,7 +9,6 @@ import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.LocalCheck;
 import io.arewealive.core.monitoring.service.Prober;
 import io.arewealive.core.monitoring.service.ScheduledCheck;
-import io.arewealive.core.monitoring.service.ServiceEvents;
 import io.arewealive.core.monitoring.service.ServiceInfo;
 import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.core.records.RecordSnapshot;
@@ -420,7 +419,7 @@ public final class ServiceSection {
     private static Problem problem(
             String subject, StateCode code, Optional<String> problem, Optional<String> cause, String remedy) {
         return new Problem(
-                cause.isPresent() ? Severity.INFO : ServiceEvents.severity(code),
+                cause.isPresent() ? Severity.INFO : Severity.of(code),
                 subject,
                 code.text()
                         + problem.map(what -> ": " + what).orElse("")

@@ -167,7 +167,7 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                 now.level().event(),
                 cause.isPresent() || isNormal(now)
                         ? Severity.INFO
-                        : severity(now.finding().code()),
+                        : Severity.of(now.finding().code()),
                 now.name(),
                 now.name()
                         + text
@@ -193,16 +193,5 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
     private static String message(CurrentState now) {
         return now.finding().code().text()
                 + now.finding().detail().map(detail -> ": " + detail).orElse("");
-    }
-
-    /** Returns the severity of a state. */
-    public static Severity severity(StateCode code) {
-        return switch (code) {
-            case RUNNING, STARTING, STOPPING, INSTALLING, REMOVING, DELAYED -> Severity.INFO;
-            case CERTIFICATE_ENDS, DEGRADED, UNKNOWN, PENDING, NO_HEARTBEAT, NOT_UNDERSTOOD, REFUSED ->
-                Severity.WARNING;
-            case STATEMENT_FAILED, DATABASE_SILENT, MEMCACHED_SILENT, STOPPED, SILENT, WRONG_ANSWER ->
-                Severity.CRITICAL;
-        };
     }
 }

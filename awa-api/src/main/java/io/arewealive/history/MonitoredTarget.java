@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import io.arewealive.check.CheckStatus;
 import io.arewealive.event.EventType;

@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
-import io.arewealive.standalone.text.Pictures;
+import io.arewealive.proof.Statuses;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Severity;
@@ -23,8 +23,8 @@ class HistoryTest {
 
     private static final Instant START = Instant.parse("2026-11-20T12:00:00Z");
 
-    private final NodeStatus db1 = Pictures.node("db-1", NodeState.ONLINE, "");
-    private final NodeStatus db2 = Pictures.node("db-2", NodeState.ONLINE, "");
+    private final NodeStatus db1 = Statuses.node("db-1", NodeState.ONLINE, "");
+    private final NodeStatus db2 = Statuses.node("db-2", NodeState.ONLINE, "");
     private final List<Event> events = new ArrayList<>();
 
     @Test
@@ -60,7 +60,7 @@ class HistoryTest {
         changed(50, db1, "online", "left", 50, "reason", "left gracefully");
         changed(950, db1, "left", "offline", 50, "reason", "left and did not return");
 
-        NodeHistory history = of(1_000, Pictures.node("db-1", NodeState.OFFLINE, "left and did not return"));
+        NodeHistory history = of(1_000, Statuses.node("db-1", NodeState.OFFLINE, "left and did not return"));
 
         assertEquals(List.of(new Outage(span(50, 1_000), false, "left and did not return")), history.outages());
         assertEquals(5.0, history.availability().orElseThrow(), 0.001);
@@ -97,7 +97,7 @@ class HistoryTest {
         changed(0, db1, "unknown", "online", 0);
 
         assertEquals(100.0, of(100, db2).availability().orElseThrow(), 0.001);
-        NodeHistory never = of(100, Pictures.unknownNode("db-9"));
+        NodeHistory never = of(100, Statuses.unknownNode("db-9"));
         assertEquals(Duration.ofSeconds(100), never.unknown());
         assertTrue(never.availability().isEmpty());
     }

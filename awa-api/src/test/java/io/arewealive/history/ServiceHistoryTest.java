@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import io.arewealive.node.NodeId;
 import java.time.Duration;
@@ -16,6 +16,7 @@ import java.util.OptionalDouble;
  * @param down the known downtime
  * @param unknown the time for which its state is unknown
  * @param outages all outages in ascending order
+ * @param unobserved the periods in which its state is unknown; they may overlap
  */
 public record NodeHistory(
         NodeId id,
@@ -24,10 +25,12 @@ public record NodeHistory(
         OptionalDouble availability,
         Duration down,
         Duration unknown,
-        List<Outage> outages) {
+        List<Outage> outages,
+        List<Span> unobserved) {
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public NodeHistory {
         outages = List.copyOf(outages);
+        unobserved = List.copyOf(unobserved);
     }
 }

@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
-import io.arewealive.standalone.text.Pictures;
+import io.arewealive.proof.Statuses;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Severity;
@@ -23,8 +23,8 @@ class PlacementHistoryTest {
 
     private static final Instant START = Instant.parse("2026-11-20T12:00:00Z");
 
-    private final NodeStatus a = Pictures.node("a", NodeState.ONLINE, "");
-    private final NodeStatus b = Pictures.node("b", NodeState.ONLINE, "");
+    private final NodeStatus a = Statuses.node("a", NodeState.ONLINE, "");
+    private final NodeStatus b = Statuses.node("b", NodeState.ONLINE, "");
     private final List<Event> events = new ArrayList<>();
 
     @Test
@@ -103,7 +103,7 @@ class PlacementHistoryTest {
                         START,
                         time(100),
                         events,
-                        List.of(Pictures.node("a", NodeState.OFFLINE, "process ended"), b),
+                        List.of(Statuses.node("a", NodeState.OFFLINE, "process ended"), b),
                         Optional.empty())
                 .with(List.of(new CurrentPlacement(true, "db", Optional.empty(), false)), events)
                 .places()

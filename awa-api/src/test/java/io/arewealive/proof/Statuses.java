@@ -1,4 +1,4 @@
-package io.arewealive.standalone.text;
+package io.arewealive.proof;
 
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.node.ChangeHash;
@@ -16,18 +16,18 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /** Creates cluster statuses for tests. */
-public final class Pictures {
+public final class Statuses {
 
-    static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
+    public static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 
-    private Pictures() {}
+    private Statuses() {}
 
     /** A node with plausible values in all columns. */
     public static NodeStatus node(String name, NodeState state, String reason) {
         return node(name, state, reason, Lifetime.PERMANENT, 0, 0.25);
     }
 
-    static NodeStatus node(
+    public static NodeStatus node(
             String name, NodeState state, String reason, Lifetime lifetime, long lag, double clockOffsetMillis) {
         return NodeStatus.COLUMNS.with(
                 NodeStatus.unknown(

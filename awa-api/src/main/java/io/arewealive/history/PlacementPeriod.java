@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 /**
  * A period in which a package or leadership was on the same node, or on none.

@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
@@ -34,13 +34,9 @@ final class NodeTimeline {
         this.downSince = window.from();
     }
 
+    /** @param events the events of this node */
     NodeHistory of(List<Event> events) {
-        String id = node.id().toString();
-        for (Event event : events) {
-            if (id.equals(event.details().get("node"))) {
-                follow(event);
-            }
-        }
+        events.forEach(this::follow);
         end();
         Span whole = new Span(begin, window.to());
         var availability = Availability.of(
@@ -52,7 +48,8 @@ final class NodeTimeline {
                 availability.percent(),
                 availability.down(),
                 availability.unknown(),
-                outages);
+                outages,
+                unknown);
     }
 
     private void follow(Event event) {

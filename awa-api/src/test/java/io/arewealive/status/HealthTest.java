@@ -1,13 +1,11 @@
-package io.arewealive.standalone.text;
+package io.arewealive.status;
 
-import static io.arewealive.standalone.text.Pictures.cluster;
-import static io.arewealive.standalone.text.Pictures.node;
+import static io.arewealive.proof.Statuses.cluster;
+import static io.arewealive.proof.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.node.Lifetime;
-import io.arewealive.status.NodeState;
-import io.arewealive.status.Problem;
-import io.arewealive.status.Severity;
+import io.arewealive.proof.Statuses;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,19 +35,19 @@ class HealthTest {
     void ratesLostQuorumCriticalAndUnsyncedViewerWarning() {
         var nodes = List.of(node("db-1", NodeState.ONLINE, ""));
 
-        assertEquals(Health.CRITICAL, Health.of(Pictures.cluster(nodes, true, false)));
-        assertEquals(Health.WARNING, Health.of(Pictures.cluster(nodes, false, true)));
+        assertEquals(Health.CRITICAL, Health.of(Statuses.cluster(nodes, true, false)));
+        assertEquals(Health.WARNING, Health.of(Statuses.cluster(nodes, false, true)));
     }
 
     @Test
     void ignoresNodesInMaintenance() {
-        var down = Pictures.inMaintenance(node("db-2", NodeState.OFFLINE, ""), false);
+        var down = Statuses.inMaintenance(node("db-2", NodeState.OFFLINE, ""), false);
         var up = node("db-1", NodeState.ONLINE, "");
 
         assertEquals(Health.OK, Health.of(cluster(List.of(up, down))));
-        assertEquals(Health.CRITICAL, Health.of(Pictures.cluster(List.of(up, down), true, false)));
-        var whole = List.of(Pictures.inMaintenance(up, true), Pictures.inMaintenance(down, true));
-        assertEquals(Health.OK, Health.of(Pictures.cluster(whole, false, false)));
+        assertEquals(Health.CRITICAL, Health.of(Statuses.cluster(List.of(up, down), true, false)));
+        var whole = List.of(Statuses.inMaintenance(up, true), Statuses.inMaintenance(down, true));
+        assertEquals(Health.OK, Health.of(Statuses.cluster(whole, false, false)));
     }
 
     @ParameterizedTest

@@ -1,8 +1,8 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import io.arewealive.event.Event;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.standalone.history.PlacementPeriod.Place;
+import io.arewealive.history.PlacementPeriod.Place;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

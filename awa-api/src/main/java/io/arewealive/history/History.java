@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
@@ -43,12 +43,12 @@ public record History(
      *
      * @param events the events from which this history was derived
      */
-    public History with(List<CurrentPlacement> posts, List<Event> events) {
+    public History with(List<CurrentPlacement> placements, List<Event> events) {
         Map<String, List<Outage>> outages =
                 nodes.stream().collect(Collectors.toMap(NodeHistory::name, NodeHistory::outages));
         var window = new Span(known, until);
-        List<PlacementHistory> followed = posts.stream()
-                .map(post -> new PlacementTimeline(post, window, outages).of(events, unwatched))
+        List<PlacementHistory> followed = placements.stream()
+                .map(placement -> new PlacementTimeline(placement, window, outages).of(events, unwatched))
                 .toList();
         return new History(asked, known, until, unwatched, nodes, followed);
     }
@@ -101,8 +101,11 @@ public record History(
             unwatched(event, events).ifPresent(span -> add(span.within(window), unwatched));
         }
         blindSince.ifPresent(since -> add(new Span(since, until).within(window), unwatched));
+        Map<String, List<Event>> byNode = events.stream()
+                .collect(Collectors.groupingBy(event -> event.details().getOrDefault("node", "")));
         List<NodeHistory> histories = nodes.stream()
-                .map(node -> new NodeTimeline(node, window, unwatched).of(events))
+                .map(node -> new NodeTimeline(node, window, unwatched)
+                        .of(byNode.getOrDefault(node.id().toString(), List.of())))
                 .toList();
         return new History(asked, known, until, unwatched, histories, List.of());
     }

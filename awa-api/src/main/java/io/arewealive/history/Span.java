@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -25,14 +25,14 @@ public record Span(Instant from, Instant to) {
     }
 
     /** Returns the intersection with another period; its duration is zero if they do not overlap. */
-    Span within(Span other) {
+    public Span within(Span other) {
         Instant begin = from.isBefore(other.from) ? other.from : from;
         Instant end = to.isAfter(other.to) ? other.to : to;
         return new Span(begin, end);
     }
 
     /** Returns the total duration of all periods, counting overlaps once. */
-    static Duration union(List<Span> spans) {
+    public static Duration union(List<Span> spans) {
         List<Span> sorted = new ArrayList<>(spans);
         sorted.sort(Comparator.comparing(Span::from));
         Duration sum = Duration.ZERO;

@@ -1,10 +1,7 @@
-package io.arewealive.standalone.text;
+package io.arewealive.status;
 
 import io.arewealive.maintenance.MaintenanceWindow;
 import io.arewealive.node.Lifetime;
-import io.arewealive.status.ClusterStatus;
-import io.arewealive.status.NodeStatus;
-import io.arewealive.status.Severity;
 
 /** The severity of a status, as used for the exit codes of {@code awa status} and of monitoring plugins. */
 public enum Health {

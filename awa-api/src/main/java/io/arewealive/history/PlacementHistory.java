@@ -1,4 +1,4 @@
-package io.arewealive.standalone.history;
+package io.arewealive.history;
 
 import java.time.Duration;
 import java.time.Instant;
