@@ -41,6 +41,7 @@
     <hsqldb.version>2.7.4</hsqldb.version>
     <postgresql.version>42.7.15</postgresql.version>
     <snmp4j.version>3.13.1</snmp4j.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <commons-configuration.version>2.15.1</commons-configuration.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <picocli.version>4.7.7</picocli.version>
@@ -53,6 +54,7 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot-4.version>4.0.10</spring-boot-4.version>
     <micrometer.version>1.15.12</micrometer.version>
+    <tomcat.version>10.1.55</tomcat.version>
     <jackson-annotations.version>2.21</jackson-annotations.version>
     <shedlock.version>7.10.1</shedlock.version>
     <!-- ShedLock's tests of a provider; those of 7.10 are not in Maven Central. -->
@@ -62,6 +64,7 @@
     <mockito.version>5.24.0</mockito.version>
     <awaitility.version>4.3.0</awaitility.version>
     <greenmail.version>2.1.13</greenmail.version>
+    <selenium.version>4.53.0</selenium.version>
     <archunit.version>1.5.0</archunit.version>
     <jqwik.version>1.10.1</jqwik.version>
     <jmh.version>1.37</jmh.version>
@@ -119,6 +122,11 @@
       </dependency>
       <dependency>
         <groupId>io.arewealive</groupId>
+        <artifactId>awa-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.arewealive</groupId>
         <artifactId>awa-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -163,6 +171,11 @@
         <groupId>org.snmp4j</groupId>
         <artifactId>snmp4j</artifactId>
         <version>${snmp4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -236,6 +249,11 @@
         <version>${micrometer.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.apache.tomcat.embed</groupId>
+        <artifactId>tomcat-embed-core</artifactId>
+        <version>${tomcat.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-annotations</artifactId>
         <version>${jackson-annotations.version}</version>
@@ -286,6 +304,18 @@
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Mockito determines the version. -->
+            <groupId>net.bytebuddy</groupId>
+            <artifactId>byte-buddy</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>

@@ -33,6 +33,10 @@
       <artifactId>awa-snmp</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.arewealive</groupId>
+      <artifactId>awa-http</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -174,6 +178,18 @@
           <artifactId>awa-api</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.arewealive</groupId>
+          <artifactId>awa-http</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

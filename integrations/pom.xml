@@ -18,6 +18,7 @@
 
   <modules>
     <module>awa-bom</module>
+    <module>awa-http</module>
     <module>awa-junit</module>
     <module>awa-shedlock</module>
     <module>awa-spring-boot-starter</module>

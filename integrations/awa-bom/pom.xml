@@ -40,6 +40,11 @@
       </dependency>
       <dependency>
         <groupId>io.arewealive</groupId>
+        <artifactId>awa-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.arewealive</groupId>
         <artifactId>awa-shedlock</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -30,11 +30,15 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>io.arewealive</groupId>
+      <artifactId>awa-http</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
     </dependency>
 
-    <!-- Used if the application has them: the health API of Spring Boot 3 and 4 with its annotations, and metrics. -->
+    <!-- Used if the application has them: the health API of Spring Boot 3 and 4 with its annotations, metrics, and servlets. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator</artifactId>
@@ -53,6 +57,11 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
       <scope>provided</scope>
     </dependency>
 

@@ -6,6 +6,7 @@ import io.arewealive.event.EventStream;
 import io.arewealive.failover.Failover;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.LocalState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,11 @@ public interface Awa extends Cluster, AutoCloseable {
 
     /** Returns the id of this node. */
     NodeId id();
+
+    /** Returns the state of this node itself: whether it has joined, is stopping, and whether its main loop works. Never blocks. */
+    default LocalState localState() {
+        return new LocalState(status().synced() ? LocalState.Phase.RUNNING : LocalState.Phase.JOINING);
+    }
 
     /** Leader election, scheduled jobs and locks. */
     Failover failover();

@@ -22,6 +22,11 @@ public interface Face {
         return List.of();
     }
 
+    /** Returns whether the interface stays open while the instance hands over its work and leaves. By default it is closed before that. */
+    default boolean staysOpenWhileStopping() {
+        return false;
+    }
+
     /**
      * Opens the interface. Called on the starting thread, before {@code start()} returns.
      *

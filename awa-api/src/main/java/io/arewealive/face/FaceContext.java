@@ -26,6 +26,11 @@ public interface FaceContext extends FaceSettings {
         return Optional.empty();
     }
 
+    /** Returns TLS with the keys of the cluster; empty if the instance has no keys. */
+    default Optional<ServerTls> tls() {
+        return Optional.empty();
+    }
+
     /**
      * Adds problems to the status of this instance. Replaces those that this interface reported before.
      *

@@ -1,4 +1,4 @@
-/** The extension point for management interfaces (JMX, SNMP). */
+/** The extension point for management interfaces (JMX, SNMP, HTTP). */
 @NullMarked
 package io.arewealive.face;
 

@@ -48,6 +48,14 @@ public interface Failover {
     }
 
     /**
+     * Returns whether this node is the leader now, with the guarantee of {@link Leadership#isLeader}: it is never true on two nodes at the
+     * same time, which comparing {@link #leaderOf} with the own name cannot promise. Does not make this node a candidate.
+     */
+    default boolean isLeader(String name) {
+        return false;
+    }
+
+    /**
      * Runs a job once per due time on one of the nodes that registered it.
      *
      * <p>A due time is never run twice. If the node ends during a run, the outcome of that run remains unknown. Runs do not overlap: the

@@ -31,6 +31,14 @@ public record PackageStatus(
         List<String> why,
         Optional<String> problem) {
 
+    /** The name of a package follows this prefix in the name of the leadership that its node holds. */
+    public static final String LEADERSHIP_PREFIX = "package.";
+
+    /** Returns whether the package runs, at least in part. */
+    public boolean isRunning() {
+        return state == PackageState.RUNNING || state == PackageState.DEGRADED;
+    }
+
     /** The state of a package. */
     public enum PackageState {
         /** Should run, but no node has taken it. */

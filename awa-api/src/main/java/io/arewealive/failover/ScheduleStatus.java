@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param began when the run started, by that node's clock
  * @param ended when the run ended, by that node's clock
  * @param message what went wrong
+ * @param next the due time after this run, by the schedule of this run. It is in the past while no node can run the job; empty if unknown
  */
 public record ScheduleStatus(
         String name,
@@ -25,7 +26,26 @@ public record ScheduleStatus(
         RunState outcome,
         Instant began,
         Optional<Instant> ended,
-        Optional<String> message) {
+        Optional<String> message,
+        Optional<Instant> next) {
+
+    /** Creates a status whose next due time is unknown. */
+    public ScheduleStatus(
+            String name,
+            String schedule,
+            Instant due,
+            String node,
+            RunState outcome,
+            Instant began,
+            Optional<Instant> ended,
+            Optional<String> message) {
+        this(name, schedule, due, node, outcome, began, ended, message, Optional.empty());
+    }
+
+    /** Returns a copy with this next due time. */
+    public ScheduleStatus withNext(Optional<Instant> time) {
+        return new ScheduleStatus(name, schedule, due, node, outcome, began, ended, message, time);
+    }
 
     /** Returns whether the run needs no attention: it is in progress or has succeeded. */
     public boolean isWell() {
@@ -34,7 +54,7 @@ public record ScheduleStatus(
 
     /** Returns a copy whose outcome is {@link RunState#UNKNOWN}. */
     public ScheduleStatus lost() {
-        return new ScheduleStatus(name, schedule, due, node, RunState.UNKNOWN, began, ended, message);
+        return new ScheduleStatus(name, schedule, due, node, RunState.UNKNOWN, began, ended, message, next);
     }
 
     /** The state of a run. */
@@ -64,7 +84,11 @@ public record ScheduleStatus(
                             ScheduleStatus::outcome),
                     Column.time("began", "When the run started, by that node's clock.", ScheduleStatus::began),
                     Column.maybeTime("ended", "When the run ended, by that node's clock.", ScheduleStatus::ended),
-                    Column.maybeText("message", "What went wrong.", ScheduleStatus::message)),
+                    Column.maybeText("message", "What went wrong.", ScheduleStatus::message),
+                    Column.maybeTime(
+                            "next",
+                            "When the next run is due; in the past while no node can run the job.",
+                            ScheduleStatus::next)),
             row -> new ScheduleStatus(
                     row.text("name"),
                     row.text("schedule"),
@@ -73,5 +97,6 @@ public record ScheduleStatus(
                     row.word("outcome", RunState.class),
                     row.time("began"),
                     row.maybeTime("ended"),
-                    row.maybeText("message")));
+                    row.maybeText("message"),
+                    row.maybeTime("next")));
 }

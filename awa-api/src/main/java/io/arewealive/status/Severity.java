@@ -2,6 +2,7 @@ package io.arewealive.status;
 
 import io.arewealive.heartbeat.StateCode;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The severity of a problem, in ascending order. */
 public enum Severity {
@@ -19,6 +20,11 @@ public enum Severity {
             case CERTIFICATE_ENDS, DEGRADED, UNKNOWN, PENDING, NO_HEARTBEAT, NOT_UNDERSTOOD, REFUSED -> WARNING;
             case STATEMENT_FAILED, DATABASE_SILENT, MEMCACHED_SILENT, STOPPED, SILENT, WRONG_ANSWER -> CRITICAL;
         };
+    }
+
+    /** Returns the severity of a state that may have a known cause, such as maintenance, which makes an alert unnecessary. */
+    public static Severity of(StateCode code, Optional<String> cause) {
+        return cause.isPresent() ? INFO : of(code);
     }
 
     /** Returns the value in JSON and MBeans, in lower case. */

@@ -79,6 +79,7 @@ final class DemoCommand implements Callable<Integer> {
             cluster.start(name, "--join", cluster.address(first));
         }
         show(cluster.await(first, "all three online", START_TIMEOUT, DemoCommand::allOnline));
+        shell.say("Status page, while the demo runs: " + cluster.statusPage());
     }
 
     private void killAndRestart(DemoCluster cluster) throws InterruptedException {

@@ -115,8 +115,7 @@ final class HistoryCommand extends ServerCommand {
     }
 
     private static CurrentPlacement placement(PackageStatus each) {
-        boolean runs = each.state() == PackageState.RUNNING || each.state() == PackageState.DEGRADED;
         return new CurrentPlacement(
-                true, each.name(), each.node().filter(node -> runs), each.state() == PackageState.HALTED);
+                true, each.name(), each.node().filter(node -> each.isRunning()), each.state() == PackageState.HALTED);
     }
 }

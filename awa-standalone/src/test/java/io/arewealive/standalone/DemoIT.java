@@ -50,6 +50,7 @@ class DemoIT {
                     words,
                     result.out());
             assertTrue(result.out().contains("awa node delete db-3"), "remedies are commands: " + result.out());
+            assertTrue(result.err().contains("Status page, while the demo runs: http://127.0.0.1:"), result.err());
             assertNothingLeft(List.of());
         }
     }

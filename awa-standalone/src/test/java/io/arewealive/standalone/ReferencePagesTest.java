@@ -44,6 +44,7 @@ class ReferencePagesTest {
             Map.entry("Leaderships, hooks and packages", "master guard drivers packages"),
             Map.entry("Services and machines", "heartbeat services instances workers"),
             Map.entry("Checks and programs", "checks exec"),
+            Map.entry("HTTP", "http"),
             Map.entry("JMX", "jmx"),
             Map.entry("SNMP", "snmp"));
 

@@ -11,9 +11,11 @@ import io.arewealive.event.EventStream;
 import io.arewealive.failover.Failover;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.LocalState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Implements the part of the public API that is only available within the JVM of the node. Contains no logic. */
 final class CoreAwa extends CoreCluster implements Awa {
@@ -24,6 +26,7 @@ final class CoreAwa extends CoreCluster implements Awa {
     private final Questions questions;
     private final EventBus bus;
     private final Messages messages;
+    private final Supplier<LocalState> localState;
     private final boolean failFast;
     private final Runnable closing;
 
@@ -34,6 +37,7 @@ final class CoreAwa extends CoreCluster implements Awa {
             Heartbeat heartbeat,
             Questions questions,
             EventBus bus,
+            Supplier<LocalState> localState,
             boolean failFast,
             Runnable closing) {
         super(sources, commands, false);
@@ -43,6 +47,7 @@ final class CoreAwa extends CoreCluster implements Awa {
         this.questions = questions;
         this.bus = bus;
         this.messages = commands.messages();
+        this.localState = localState;
         this.failFast = failFast;
         this.closing = closing;
     }
@@ -50,6 +55,11 @@ final class CoreAwa extends CoreCluster implements Awa {
     @Override
     public NodeId id() {
         return snapshots.latest().status().viewerId();
+    }
+
+    @Override
+    public LocalState localState() {
+        return localState.get();
     }
 
     @Override

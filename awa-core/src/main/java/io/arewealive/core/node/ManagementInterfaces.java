@@ -9,6 +9,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.face.Face;
 import io.arewealive.face.FaceContext;
+import io.arewealive.face.ServerTls;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ final class ManagementInterfaces implements AutoCloseable {
 
     private static final AsyncLogger LOG = AsyncLogger.of(ManagementInterfaces.class);
 
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> openUntilStop = new ArrayDeque<>();
+    private final Deque<AutoCloseable> openWhileStopping = new ArrayDeque<>();
     private final StatusAssembler statusAssembler;
     private final Threads threads;
 
@@ -37,6 +39,7 @@ final class ManagementInterfaces implements AutoCloseable {
             Awa awa,
             AwaConfig config,
             AwaProvider.Plan plan,
+            Optional<ServerTls> tls,
             StatusAssembler statusAssembler,
             Threads threads)
             implements FaceContext {
@@ -67,10 +70,10 @@ final class ManagementInterfaces implements AutoCloseable {
         }
     }
 
-    void open(Awa awa, AwaConfig config, AwaProvider.Plan plan) {
+    void open(Awa awa, AwaConfig config, AwaProvider.Plan plan, Optional<ServerTls> tls) {
         for (Face face : ServiceLoader.load(Face.class, ManagementInterfaces.class.getClassLoader())) {
             if (config.isEnabled(face)) {
-                open(face, new Context(nameOf(face), awa, config, plan, statusAssembler, threads));
+                open(face, new Context(nameOf(face), awa, config, plan, tls, statusAssembler, threads));
             }
         }
     }
@@ -81,7 +84,7 @@ final class ManagementInterfaces implements AutoCloseable {
      */
     void open(Face face, FaceContext context) {
         try {
-            open.push(face.open(context));
+            (face.staysOpenWhileStopping() ? openWhileStopping : openUntilStop).push(face.open(context));
         } catch (StartException | ConfigException e) {
             close();
             throw e;
@@ -105,8 +108,18 @@ final class ManagementInterfaces implements AutoCloseable {
         return face.getClass().getName();
     }
 
+    /** Closes the interfaces that do not stay open while the node stops. */
+    void closeBeforeStop() {
+        closeAll(openUntilStop);
+    }
+
     @Override
     public void close() {
+        closeAll(openUntilStop);
+        closeAll(openWhileStopping);
+    }
+
+    private static void closeAll(Deque<AutoCloseable> open) {
         while (!open.isEmpty()) {
             try {
                 open.pop().close();

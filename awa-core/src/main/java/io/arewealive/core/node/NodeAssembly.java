@@ -62,6 +62,7 @@ import io.arewealive.log.LogDisk;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.LocalState;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -97,6 +98,7 @@ final class NodeAssembly {
     private final AwaConfig config;
     private final Messages messages;
     private final CloseSequence closeSequence = new CloseSequence();
+    private final Lifecycle lifecycle = new Lifecycle();
     private final Mailbox mailbox = new Mailbox();
     private final PendingCalls calls = new PendingCalls(mailbox);
     private final InstantSource wallClock;
@@ -247,6 +249,7 @@ final class NodeAssembly {
                 messages.wording());
         var loop = closeSequence.add(new NodeLoop(
                 threads, machine, mailbox, dispatcher, clock, failure -> loopFailed(failure, snapshots, channel)));
+        var managementInterfaces = closeSequence.add(new ManagementInterfaces(statusAssembler, threads));
         closeSequence.add(channel);
         closeSequence.add(calls::close);
         closeSequence.add(() -> calls.ask(
@@ -319,13 +322,19 @@ final class NodeAssembly {
                 controllers.heartbeat(),
                 requests,
                 bus,
+                () -> new LocalState(
+                        lifecycle.phase(snapshots.latest()),
+                        snapshots.age(),
+                        keys.map(ClusterKeys::expiry),
+                        data.path()),
                 plan.failFast(),
                 closeSequence);
         controllers.start(markerDirectory(data));
         receiver.onExitNotice(secret -> controllers.processEnded(CrashNotifier.digestOf(secret)));
-        var managementInterfaces = closeSequence.add(new ManagementInterfaces(statusAssembler, threads));
-        managementInterfaces.open(awa, config, plan);
-        closeSequence.add(data::announceClose); // closed first
+        closeSequence.add(managementInterfaces::closeBeforeStop);
+        managementInterfaces.open(awa, config, plan, keys.map(present -> present::serverWithoutClientKey));
+        closeSequence.add(data::announceClose);
+        closeSequence.add(lifecycle::stopping); // closed first
         if (config.network().isLoopback()) {
             LOG.info(
                     "node={} listens on {}, where other hosts cannot reach it; to allow that, set {}",
@@ -360,6 +369,7 @@ final class NodeAssembly {
      * notice immediately, as if the process had ended, and publishes the reason to local callers. May be called again if it fails.
      */
     private void loopFailed(Throwable failure, SnapshotHolder snapshots, Channel channel) {
+        lifecycle.failed();
         mailbox.close();
         calls.close();
         snapshots.publish(FallbackStatus.failed(snapshots.latest(), failure));
@@ -446,6 +456,7 @@ final class NodeAssembly {
     }
 
     private void published(NodeSnapshot snapshot) {
+        lifecycle.published(snapshot);
         updateKeyExpiry();
         knownNodesWriter.ifPresent(each -> each.update(snapshot));
         tieBreakerLog.update(snapshot.status());

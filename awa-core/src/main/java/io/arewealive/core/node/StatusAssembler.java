@@ -4,6 +4,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.leadership.DriverProblems;
 import io.arewealive.core.failover.leadership.LastRuns;
 import io.arewealive.core.failover.leadership.LeadershipView;
+import io.arewealive.core.failover.leadership.NextRuns;
 import io.arewealive.core.failover.leadership.VacantLeaderships;
 import io.arewealive.core.failover.packages.ColocatedPackages;
 import io.arewealive.core.failover.packages.PackageSection;
@@ -18,6 +19,7 @@ import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.LocalState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
@@ -38,14 +40,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatusAssembler {
 
-    /** A running loop publishes every second. */
-    private static final Duration MAX_AGE = Duration.ofSeconds(5);
-
     private final SnapshotHolder snapshots;
     private final Threads threads;
     private final Messages messages;
     private final ReplicatedRecords records;
     private final ServiceSection services;
+    private final NextRuns nextRuns = new NextRuns();
     private final HeapCheck heap = HeapCheck.ofProcess();
     private final Map<String, List<Problem>> byInterface = new ConcurrentHashMap<>();
     private volatile Supplier<List<DriverStatus>> drivers = List::of;
@@ -87,7 +87,7 @@ final class StatusAssembler {
         ClusterStatus status = snapshots.latest().status();
         List<Problem> added = new ArrayList<>();
         Duration age = snapshots.age();
-        if (age.compareTo(MAX_AGE) >= 0) {
+        if (age.compareTo(LocalState.MAX_STATUS_AGE) >= 0) {
             added.add(outdated(status.viewer(), age));
         }
         return assemble(status, added);
@@ -126,7 +126,7 @@ final class StatusAssembler {
         added.addAll(VacantLeaderships.problems(status, leaderships, PackageSection::isOfPackage));
         List<DriverStatus> driverStatuses = drivers.get();
         added.addAll(DriverProblems.of(driverStatuses));
-        List<ScheduleStatus> schedules = LastRuns.seen(leadershipView.schedules(), status);
+        List<ScheduleStatus> schedules = nextRuns.addTo(LastRuns.seen(leadershipView.schedules(), status));
         added.addAll(LastRuns.problems(schedules));
         added.addAll(LastRuns.conflicts(scheduleConflicts.get()));
         List<PackageStatus> packages = PackageSection.read(now, leaderships, status);

@@ -14,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -179,7 +180,7 @@ public final class ClusterKeys {
      * Creates the server side of a connection whose client presents no key and is authenticated in another way. The first call takes as
      * long as keytool needs to create a certificate.
      *
-     * @param hosts names and addresses of this server, which clients may compare with its certificate
+     * @param hosts names and addresses that clients may compare with the certificate, besides those of this machine
      */
     public SSLSocket serverWithoutClientKey(Socket accepted, Collection<String> hosts) throws IOException {
         KeyFile present;
@@ -188,8 +189,18 @@ public final class ClusterKeys {
             present = keys;
             signer = presented(present);
         }
-        SSLContext context = serverCertificate.context(present, signer, hosts).orElseGet(this::context);
+        SSLContext context = serverCertificate
+                .context(present, signer, names(accepted, hosts))
+                .orElseGet(this::context);
         return serverSocket(context, accepted, InputStream.nullInputStream());
+    }
+
+    private static List<String> names(Socket accepted, Collection<String> hosts) {
+        List<String> names = new ArrayList<>(hosts);
+        names.addAll(List.of(
+                OwnName.ofThisMachine(), "localhost", "127.0.0.1", OwnAddress.plain(accepted.getLocalAddress())));
+        names.addAll(OwnAddress.all());
+        return names;
     }
 
     private static SSLSocket serverSocket(SSLContext context, Socket accepted, InputStream alreadyRead)

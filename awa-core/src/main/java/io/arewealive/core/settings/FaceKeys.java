@@ -9,6 +9,7 @@ final class FaceKeys {
 
     private static final String JMX = "awa-jmx";
     private static final String SNMP = "awa-snmp";
+    private static final String HTTP = "awa-http";
     static final KeySpec<Integer> JMX_PORT = KeySpec.of(
                     "awa.jmx.port",
                     ValueTypes.port(),
@@ -19,7 +20,7 @@ final class FaceKeys {
             .defaultsTo("127.0.0.1")
             .forModule(JMX);
     static final KeySpec<String> JMX_PASSWORD = KeySpec.of(
-                    "awa.jmx.users.NAME.password", password(), "Password of the JMX user NAME.")
+                    "awa.jmx.users.NAME.password", password(), "Password of the user NAME, for JMX and HTTP.")
             .asSecret()
             .forModule(JMX);
     static final KeySpec<String> JMX_ROLE = KeySpec.of(
@@ -34,13 +35,30 @@ final class FaceKeys {
                     "Trusted certificates of the servers that commands connect to with --at.")
             .documentedDefault("the certificates in awa.security.keystore")
             .forModule(JMX);
+    static final KeySpec<Integer> HTTP_PORT = KeySpec.of(
+                    "awa.http.port",
+                    ValueTypes.port(),
+                    "TCP port of the status page, the health checks and the metrics.")
+            .forModule(HTTP);
+    static final KeySpec<String> HTTP_BIND = KeySpec.of(
+                    "awa.http.bind",
+                    ValueTypes.host(),
+                    "Local address that awa.http.port listens on. Beyond loopback, the port uses TLS and requires a user of awa.jmx.users.")
+            .defaultsTo("127.0.0.1")
+            .forModule(HTTP);
+    static final KeySpec<String> HTTP_PATH = KeySpec.of(
+                    "awa.http.path",
+                    matching("a path such as /awa", "(/[A-Za-z0-9_-]+){1,8}"),
+                    "Path at which the web server of a Spring Boot application serves the status page, the health checks and the metrics.")
+            .forModule(HTTP);
+
     private static final ValueType<String> OID =
             matching("an object identifier such as 1.3.6.1.4.1.8072.9999", "\\.?\\d{1,10}(\\.\\d{1,10}){1,60}");
 
     private FaceKeys() {}
 
     static List<KeySpec<?>> all() {
-        return Stream.concat(jmx().stream(), snmp().stream()).toList();
+        return Stream.of(jmx(), snmp(), http()).flatMap(List::stream).toList();
     }
 
     private static List<KeySpec<?>> jmx() {
@@ -81,6 +99,30 @@ final class FaceKeys {
                         .documentedDefault("the password of that user in awa.jmx.users")
                         .forModule(JMX),
                 JMX_TRUST);
+    }
+
+    private static List<KeySpec<?>> http() {
+        return List.of(
+                KeySpec.of(
+                                "awa.http.enabled",
+                                ValueTypes.flag(),
+                                "Whether awa.http.port and awa.http.path are served, if they are set.")
+                        .defaultsTo("true")
+                        .forModule(HTTP),
+                HTTP_PORT,
+                HTTP_BIND,
+                HTTP_PATH,
+                KeySpec.of(
+                                "awa.http.hosts",
+                                ValueTypes.listOf(ValueTypes.host()),
+                                "Further host names by which clients reach awa.http.port, for example through a proxy.")
+                        .forModule(HTTP),
+                KeySpec.of(
+                                "awa.http.public-probes",
+                                ValueTypes.flag(),
+                                "Whether /health, /ready, /master, /leadership and /package respond to other hosts without a password.")
+                        .defaultsTo("false")
+                        .forModule(HTTP));
     }
 
     private static List<KeySpec<?>> snmp() {

@@ -48,8 +48,12 @@ final class JmxRules {
         });
     }
 
+    boolean hasUsers() {
+        return !users(PASSWORD).isEmpty();
+    }
+
     private void checkUsers() {
-        if (users(PASSWORD).isEmpty()) {
+        if (!hasUsers()) {
             error(
                     FaceKeys.JMX_PORT,
                     "no user can log in; set " + FaceKeys.JMX_PASSWORD.name() + "=${file:PATH} and "

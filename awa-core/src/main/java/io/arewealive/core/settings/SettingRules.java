@@ -49,6 +49,10 @@ final class SettingRules {
         ServiceSettings.check(values);
         WorkerSettings.check(values);
         new JmxRules(values).check(security, surroundings.standalone());
+        new HttpRules(values)
+                .check(
+                        security.keystore().isPresent() || start.discovery().keysInDatabase(),
+                        surroundings.standalone());
     }
 
     private void requireKeysBeyondLoopback(Network network, Security security) {

@@ -2,6 +2,7 @@ package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
@@ -13,6 +14,7 @@ import io.arewealive.event.EventStream;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvListener;
 import io.arewealive.kv.KvValue;
+import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import java.lang.reflect.InvocationTargetException;
@@ -88,6 +90,9 @@ class PlantedErrorsIT {
             assertTrue(!(add(cluster.node(leader)) instanceof Outcome.Done));
             cluster.node(leader).askStatus(Duration.ofSeconds(1));
             assertTrue(Duration.ofNanos(System.nanoTime() - begin).compareTo(Duration.ofSeconds(30)) < 0);
+            assertEquals(
+                    thread.equals("awa-loop-"),
+                    cluster.node(leader).localState().phase() == LocalState.Phase.FAILED);
             if (thread.equals("awa-loop-")) {
                 awaiting().until(() -> cluster.sees(other, leader, NodeState.OFFLINE));
             }

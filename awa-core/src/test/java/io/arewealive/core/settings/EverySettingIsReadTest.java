@@ -26,7 +26,13 @@ import org.junit.jupiter.api.Test;
 /** Every setting of the catalogue has an effect: some code reads it and uses its value. */
 class EverySettingIsReadTest {
 
-    private static final List<String> MODULES = List.of("awa-core", "awa-jmx", "awa-snmp", "awa-standalone");
+    private static final List<String> MODULES = List.of(
+            "awa-core",
+            "awa-jmx",
+            "awa-snmp",
+            "awa-standalone",
+            "integrations/awa-http",
+            "integrations/awa-spring-boot-starter");
 
     private static final List<Class<?>> CATALOGUES = List.of(
             Keys.class,
@@ -49,7 +55,8 @@ class EverySettingIsReadTest {
             "CheckKeys.java",
             "WorkerKeys.java",
             "Rules.java",
-            "JmxRules.java");
+            "JmxRules.java",
+            "HttpRules.java");
 
     /** A value that is read and discarded. */
     private static final Pattern UNUSED = Pattern.compile("(?m)^\\s*values\\.get\\(\\w+\\.\\w+\\);.*$");

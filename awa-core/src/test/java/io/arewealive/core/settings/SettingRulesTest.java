@@ -52,6 +52,8 @@ class SettingRulesTest {
         awa.join             | a:b       | "a:b" must be HOST:PORT with a port between 1 and 65535
         awa.snmp.root-oid    | 1.x       | "1.x" must be an object identifier such as 1.3.6.1.4.1.8072.9999
         awa.snmp.root-oid    | ..1.3     | "..1.3" must be an object identifier such as 1.3.6.1.4.1.8072.9999
+        awa.http.port        | 7880      | needs the dependency io.arewealive:awa-http
+        awa.http.path        | /awa/     | "/awa/" must be a path such as /awa
         awa.exec.mode        | on        | "on" must be one of none, named, signed, shell
         awa.workers.x.timeout | 10s      | this worker requires awa.workers.x.command
         awa.exec.commands.x.argv | nginx,-s,reload | "nginx" must be the absolute path of a program, such as /usr/bin/nginx

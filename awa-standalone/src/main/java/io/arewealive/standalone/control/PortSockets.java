@@ -1,8 +1,6 @@
 package io.arewealive.standalone.control;
 
 import io.arewealive.core.security.ClusterKeys;
-import io.arewealive.core.security.OwnAddress;
-import io.arewealive.core.security.OwnName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -12,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Creates the server sockets of the JMX port: on one address, with TLS if the cluster has keys, for a limited number of connections.
@@ -99,22 +96,10 @@ final class PortSockets implements RMIServerSocketFactory, AutoCloseable {
         }
         try {
             keys.get().refresh();
-            return keys.get().serverWithoutClientKey(accepted, names(accepted));
+            return keys.get().serverWithoutClientKey(accepted, List.of(host));
         } catch (IOException | RuntimeException e) {
             accepted.close();
             throw e;
         }
-    }
-
-    private List<String> names(Socket accepted) {
-        return Stream.concat(
-                        Stream.of(
-                                host,
-                                OwnName.ofThisMachine(),
-                                "localhost",
-                                "127.0.0.1",
-                                OwnAddress.plain(accepted.getLocalAddress())),
-                        OwnAddress.all().stream())
-                .toList();
     }
 }

@@ -35,6 +35,7 @@ public final class DemoCluster implements AutoCloseable {
     private final LaunchCommand launch;
     private final Path directory;
     private final List<ServerProcess> processes = new ArrayList<>();
+    private int httpPort;
     private int snmpPort;
     private boolean closed;
 
@@ -48,25 +49,29 @@ public final class DemoCluster implements AutoCloseable {
     public static DemoCluster create(Servers servers, LaunchCommand launch, int count) {
         try {
             var cluster = new DemoCluster(servers, launch, Files.createTempDirectory("awa-demo"));
-            for (int port : freePorts(count)) {
+            List<Integer> ports = freePorts(count + 1);
+            for (int port : ports.subList(0, count)) {
                 cluster.processes.add(
                         new ServerProcess("db-" + (cluster.processes.size() + 1), port, cluster.directory));
             }
-            cluster.enableSnmp();
+            cluster.httpPort = ports.get(count);
+            cluster.enableInterfaces();
             return cluster;
         } catch (IOException e) {
             throw new DemoException("cannot create a temporary directory for the demo: " + e, e);
         }
     }
 
-    /** Enables SNMP on the first server, on loopback like everything else here. */
-    private void enableSnmp() throws IOException {
+    /** Enables HTTP and SNMP on the first server, on loopback like everything else here. */
+    private void enableInterfaces() throws IOException {
         try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             snmpPort = socket.getLocalPort();
         }
         processes
                 .get(0)
                 .settings(Map.of(
+                        "awa.http.port",
+                        Integer.toString(httpPort),
                         "awa.snmp.enabled",
                         "true",
                         "awa.snmp.bind",
@@ -77,6 +82,11 @@ public final class DemoCluster implements AutoCloseable {
                         SNMP_PASSWORD,
                         "awa.snmp.users.demo.priv-password",
                         SNMP_PASSWORD));
+    }
+
+    /** Returns the address of the status page. */
+    public String statusPage() {
+        return "http://127.0.0.1:" + httpPort + "/";
     }
 
     /** Returns the command that shows the node table with the tools of Net-SNMP. */

@@ -33,10 +33,10 @@ record HouseRules(String root) {
         return slices().assignedFrom(onePerPackage()).should().beFreeOfCycles().allowEmptyShould(true);
     }
 
-    ArchRule jmxAndSnmpUseOnlyTheApi() {
+    ArchRule managementModulesUseOnlyTheApi() {
         return noClasses()
                 .that()
-                .resideInAnyPackage(root + ".jmx..", root + ".snmp..")
+                .resideInAnyPackage(root + ".jmx..", root + ".snmp..", root + ".http..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(root + ".core..", root + ".standalone..", root + ".samples..")
@@ -49,7 +49,12 @@ record HouseRules(String root) {
                 .resideInAPackage(root + ".core..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(root + ".jmx..", root + ".snmp..", root + ".standalone..", root + ".samples..")
+                .resideInAnyPackage(
+                        root + ".jmx..",
+                        root + ".snmp..",
+                        root + ".http..",
+                        root + ".standalone..",
+                        root + ".samples..")
                 .allowEmptyShould(true);
     }
 
@@ -151,7 +156,7 @@ record HouseRules(String root) {
     Stream<ArchRule> all() {
         return Stream.of(
                 packagesHaveNoCycles(),
-                jmxAndSnmpUseOnlyTheApi(),
+                managementModulesUseOnlyTheApi(),
                 coreDoesNotUseManagementModules(),
                 onlyCoreUsesItsLibraries(),
                 onlySnmpUsesSnmp4j(),

@@ -28,7 +28,8 @@ class HouseRulesTest {
 
     @Test
     void detectsManagementModuleThatUsesCore() {
-        assertEquals(Set.of("jmx.KnowsTheCore", "snmp.KnowsTheCore"), offenders(rules.jmxAndSnmpUseOnlyTheApi()));
+        assertEquals(
+                Set.of("jmx.KnowsTheCore", "snmp.KnowsTheCore"), offenders(rules.managementModulesUseOnlyTheApi()));
     }
 
     @Test

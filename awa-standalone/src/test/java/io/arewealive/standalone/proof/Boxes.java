@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Servers db-1, db-2, … that form one cluster. */
@@ -44,6 +45,11 @@ record Boxes(List<Box> boxes) implements AutoCloseable {
 
     /** Like {@link #withDatabases}, but with cluster keys from {@code awa init}. */
     static Boxes withKeys(Path home, int size) throws IOException {
+        return withKeys(home, size, number -> "");
+    }
+
+    /** @param settings returns further lines of settings for the server with a number */
+    static Boxes withKeys(Path home, int size, IntFunction<String> settings) throws IOException {
         Boxes cluster = boxes(home, size);
         Box first = cluster.box(1);
         for (Box box : cluster.boxes) {
@@ -53,7 +59,8 @@ record Boxes(List<Box> boxes) implements AutoCloseable {
             assertEquals(0, made.code(), made::toString);
             Files.writeString(
                     box.directory().resolve("node.properties"),
-                    "awa.node.name=" + box.name() + "\nawa.node.host=127.0.0.1\n");
+                    "awa.node.name=" + box.name() + "\nawa.node.host=127.0.0.1\n"
+                            + settings.apply(cluster.boxes.indexOf(box) + 1));
         }
         return cluster.startAll();
     }

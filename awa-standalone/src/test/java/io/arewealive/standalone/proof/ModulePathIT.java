@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ModulePathIT {
 
     private static final Path SOURCES = Path.of("src/test/resources/modular");
-    private static final String OWN = "awa-api,awa-core,awa-jmx,awa-snmp";
-    private static final String REQUIRED = "jgroups,cron-utils,parsson,jakarta.json-api,slf4j-api,snmp4j";
+    private static final String OWN = "awa-api,awa-core,awa-jmx,awa-snmp,awa-http";
+    private static final String REQUIRED = "jgroups,cron-utils,parsson,jakarta.json-api,slf4j-api,snmp4j,httpcore5";
 
     @TempDir
     Path home;
@@ -54,8 +54,15 @@ class ModulePathIT {
                                 SOURCES + "/Service.java"));
         java("-jar", jars("awa-core").get(0).toString(), "--cluster", "awa", "--dir", "keys");
 
-        String output =
-                java("-p", classes + ":" + libraries, "-m", "com.example/com.example.Service", port(), port(), port());
+        String output = java(
+                "-p",
+                classes + ":" + libraries,
+                "-m",
+                "com.example/com.example.Service",
+                port(),
+                port(),
+                port(),
+                port());
 
         assertTrue(output.contains("MBeans: 2\nmodule: io.arewealive.core\n"), output);
         assertFalse(Pattern.compile("Exception|Error|\\bdev\\b").matcher(output).find(), output);

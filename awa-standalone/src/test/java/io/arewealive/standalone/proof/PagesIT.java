@@ -99,6 +99,8 @@ class PagesIT {
                         "java -jar " + ROOT + "/awa-core/",
                         ".keysInDatabase()",
                         ".keysInDatabase().host(\"127.23.1.3\")",
+                        "7880",
+                        Integer.toString(Ports.free()),
                         "7091",
                         jmxPort));
         pages.put("README.md", Block.of(ROOT.resolve("README.md")));
@@ -118,9 +120,10 @@ class PagesIT {
     @Test
     void everyExampleIsRun() {
         Set<String> commands = new HashSet<>(OPERATION);
-        commands.addAll(Set.of("README.md", "install.md", "two-nodes.md", "embedding.md", "jmx.md", "snmp.md"));
+        commands.addAll(
+                Set.of("README.md", "install.md", "two-nodes.md", "embedding.md", "jmx.md", "http.md", "snmp.md"));
         Set<String> programs = new HashSet<>(SURROUNDINGS.keySet());
-        programs.addAll(Set.of("README.md", "jmx.md"));
+        programs.addAll(Set.of("README.md", "jmx.md", "http.md"));
 
         assertEquals(
                 List.of(),
@@ -159,6 +162,7 @@ class PagesIT {
     private void accessFromOtherHosts() throws Exception {
         List<Block> commands = commands("jmx.md");
         machines.execute("db-1", commands.get(0));
+        machines.execute("db-1", commands("http.md").get(0));
         machines.execute(
                 "db-1",
                 "kill $(cat pids); while kill -0 $(cat pids) 2>/dev/null; do sleep 0.1; done; rm pids; awa server");
@@ -166,6 +170,7 @@ class PagesIT {
             machines.execute("db-1", further);
         }
         awaitThreeOnline();
+        machines.execute("db-1", commands("http.md").get(1));
         String settings = Block.first(ROOT.resolve("docs/jmx.md"), "properties");
         Files.writeString(machines.directory("desk").resolve("awa.properties"), settings);
         machines.execute("desk", "awa status --timeout 60 --at db-1:" + jmxPort);
@@ -189,6 +194,21 @@ class PagesIT {
             assertTrue(output.contains(OUTPUT.getOrDefault(page.getKey(), "")), output);
         }
         twoInstances();
+        ownWebServer();
+    }
+
+    private void ownWebServer() throws Exception {
+        String port = Integer.toString(Ports.free());
+        machines.compile(
+                "http.md",
+                "Web",
+                program("http.md").replace("8080", port).replace(".first()", ".port(" + Ports.free() + ").first()"));
+        String output = machines.java("http.md", """
+                Web.main();
+                System.out.write(java.net.URI.create("http://127.0.0.1:PORT/awa/metrics").toURL().openStream().readAllBytes());
+                System.exit(0);
+                """.replace("PORT", port));
+        assertTrue(output.contains("awa_quorum{"), output);
     }
 
     /** Two instances on different hosts, with a database as tie-breaker. */

@@ -37,6 +37,7 @@ import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Operator;
 import io.arewealive.kv.Reading;
 import io.arewealive.part.Registration;
+import io.arewealive.status.LocalState;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,6 +89,8 @@ abstract class AwaContract {
         long first = next(tokens);
         assertEquals(first, leadership.token().orElseThrow());
         assertEquals(leadership, failover().leadership("import"));
+        assertTrue(failover().isLeader("import"));
+        assertFalse(failover().isLeader("nobody"));
         awaiting().until(() -> failover().leaderOf("import").equals(Optional.of(name())));
 
         leadership.resign();
@@ -302,6 +305,8 @@ abstract class AwaContract {
                 assertEquals("false", next(quorum));
                 awaiting().until(() -> !leadership.isLeader());
                 assertFalse(awa().status().quorum());
+                assertFalse(failover().isLeader(leadership.name()));
+                assertEquals(LocalState.Phase.RUNNING, awa().localState().phase());
                 assertEquals(Severity.CRITICAL, awa().status().severity());
                 assertEquals(Optional.empty(), failover().leaderOf("quorum"));
                 // While a real node still knows a leader, it forwards writes, and their outcome is unknown.
@@ -332,6 +337,7 @@ abstract class AwaContract {
         closeNode();
 
         assertFalse(leadership.isLeader());
+        assertEquals(LocalState.Phase.STOPPING, closed.localState().phase());
         assertInstanceOf(Outcome.NoLeader.class, closed.keyValue().set("closed", ONE));
         assertInstanceOf(Reading.NoLeader.class, closed.keyValue().get("closed"));
         assertThrows(IllegalStateException.class, () -> closed.failover().tryLock("closed", HOUR));
@@ -385,6 +391,7 @@ abstract class AwaContract {
     }
 
     private static String describe(ScheduleStatus run) {
+        assertTrue(run.next().orElseThrow().isAfter(run.due()), run::toString);
         return run.name() + " " + run.outcome() + " " + run.message().orElse("");
     }
 

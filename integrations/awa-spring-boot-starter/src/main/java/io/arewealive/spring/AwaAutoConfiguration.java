@@ -17,7 +17,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * {@link LeaderOnly}, {@link WhileLeader} and {@link ClusterScheduled}.
  */
 @AutoConfiguration
-@Import(ActuatorConfiguration.class)
+@Import({ActuatorConfiguration.class, HttpConfiguration.class})
 public final class AwaAutoConfiguration {
 
     private static final String NODE_BEAN = "awa";

@@ -49,9 +49,12 @@ class HostApplicationIT {
     private record Instance(Process process, Path log, int httpPort) {
 
         String actuator(String path) throws IOException {
-            try (var response = URI.create("http://127.0.0.1:" + httpPort + "/actuator/" + path)
-                    .toURL()
-                    .openStream()) {
+            return get("/actuator/" + path);
+        }
+
+        String get(String path) throws IOException {
+            try (var response =
+                    URI.create("http://127.0.0.1:" + httpPort + path).toURL().openStream()) {
                 return new String(response.readAllBytes(), StandardCharsets.UTF_8);
             }
         }
@@ -142,6 +145,7 @@ class HostApplicationIT {
         for (Instance instance : List.of(old, next)) {
             instance.awaitHealth("\"online\":2");
             instance.awaitHealth("\"db\":");
+            assertTrue(instance.get("/awa").contains("2 of 2 online"));
             assertTrue(instance.actuator("metrics/awa.nodes?tag=state:online").contains("\"value\":2.0"));
             assertTrue(instance.actuator("metrics/hikaricp.connections.timeout").contains("\"value\":0.0"));
         }

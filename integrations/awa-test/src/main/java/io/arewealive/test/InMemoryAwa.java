@@ -19,6 +19,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.node.NodeTable;
 import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.LocalState;
 import io.arewealive.status.Section;
 import java.time.Clock;
 import java.time.Duration;
@@ -231,6 +232,11 @@ public final class InMemoryAwa implements Awa {
     @Override
     public void removeListener(AwaListener listener) {
         node.change(() -> listeners.remove(listener));
+    }
+
+    @Override
+    public LocalState localState() {
+        return new LocalState(node.isClosed() ? LocalState.Phase.STOPPING : LocalState.Phase.RUNNING);
     }
 
     @Override

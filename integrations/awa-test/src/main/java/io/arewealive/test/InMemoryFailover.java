@@ -51,6 +51,11 @@ final class InMemoryFailover implements Failover {
     }
 
     @Override
+    public boolean isLeader(String name) {
+        return leaderOf(name).equals(Optional.of(InMemoryAwa.NODE));
+    }
+
+    @Override
     public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
         Objects.requireNonNull(task, "task");
         return node.compute(() -> jobs.register(checked(name), schedule, task));

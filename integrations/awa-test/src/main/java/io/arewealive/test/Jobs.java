@@ -127,6 +127,14 @@ final class Jobs {
         lastRuns.put(
                 job.name,
                 new ScheduleStatus(
-                        job.name, job.schedule.toString(), due, InMemoryAwa.NODE, state, began, ended, failure));
+                        job.name,
+                        job.schedule.toString(),
+                        due,
+                        InMemoryAwa.NODE,
+                        state,
+                        began,
+                        ended,
+                        failure,
+                        Optional.of(job.times.after(due))));
     }
 }

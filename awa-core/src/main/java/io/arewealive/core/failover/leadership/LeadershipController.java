@@ -174,6 +174,12 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 .flatMap(LeadershipStatus::leader);
     }
 
+    @Override
+    public boolean isLeader(String name) {
+        requireName(name);
+        return findParticipation(name).filter(Participation::isLeader).isPresent();
+    }
+
     Participation participate(String name, LeadershipOptions options) {
         return participate(name, options, () -> {});
     }
@@ -328,9 +334,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     @Override
     public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
         Objects.requireNonNull(task, "task");
-        DueTimes due = schedule instanceof Schedule.Cron cron
-                ? new CronTimes(cron)
-                : new IntervalTimes(((Schedule.Every) schedule).interval());
+        DueTimes due = ScheduleTimes.of(schedule);
         begin(name);
         runs.put(name, task);
         submit(() -> schedules.enter(name, schedule.toString(), due, schedule.makesUp(), context.clusterTime()));

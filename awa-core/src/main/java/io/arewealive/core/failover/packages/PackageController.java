@@ -13,6 +13,7 @@ import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.kv.KvWrite;
 import java.io.IOException;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
 public final class PackageController implements AutoCloseable {
 
     /** The prefix of the leadership of a package, followed by the name of the package. */
-    public static final String LEADERSHIP = "package.";
+    public static final String LEADERSHIP = PackageStatus.LEADERSHIP_PREFIX;
 
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);

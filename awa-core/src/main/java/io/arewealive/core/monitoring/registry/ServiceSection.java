@@ -419,7 +419,7 @@ public final class ServiceSection {
     private static Problem problem(
             String subject, StateCode code, Optional<String> problem, Optional<String> cause, String remedy) {
         return new Problem(
-                cause.isPresent() ? Severity.INFO : Severity.of(code),
+                Severity.of(code, cause),
                 subject,
                 code.text()
                         + problem.map(what -> ": " + what).orElse("")

@@ -45,11 +45,13 @@ enum BenchmarkType {
     /** Reads of JMX attributes. */
     BEANS,
     /** SNMP requests. */
-    SNMP;
+    SNMP,
+    /** HTTP requests. */
+    HTTP;
 
     /** Returns the benchmarks that run if the option {@code --only} is missing. */
     static Set<BenchmarkType> defaults() {
-        return EnumSet.complementOf(EnumSet.of(LEAD, STALL, SERVICES, CHECKS, BUSY, CROWD, JMH, BEANS, SNMP));
+        return EnumSet.complementOf(EnumSet.of(LEAD, STALL, SERVICES, CHECKS, BUSY, CROWD, JMH, BEANS, SNMP, HTTP));
     }
 
     static Set<BenchmarkType> parse(String text) {

@@ -84,6 +84,7 @@ public final class Benchmarks {
             case JMH -> new JmhRunner(context)::measure;
             case BEANS -> new MBeanReadBenchmark(context)::measure;
             case SNMP -> new SnmpBenchmark(context)::measure;
+            case HTTP -> new HttpBenchmark(context)::measure;
         };
     }
 

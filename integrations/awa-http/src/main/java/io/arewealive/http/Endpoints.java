@@ -1,0 +1,65 @@
+package io.arewealive.http;
+
+import io.arewealive.Awa;
+import io.arewealive.http.metrics.Metrics;
+import io.arewealive.http.page.StatusPage;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.LocalState;
+import io.arewealive.status.StatusDocument;
+import jakarta.json.spi.JsonProvider;
+import java.util.Set;
+
+/** Routes requests to the page, the status document, the metrics and the probes. */
+final class Endpoints implements StatusHandler {
+
+    private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
+
+    private final Awa awa;
+    private final Probes probes;
+    private final StatusPage page;
+    private final JsonProvider json = JsonProvider.provider();
+
+    Endpoints(Awa awa) {
+        this.awa = awa;
+        this.probes = new Probes(awa);
+        this.page = new StatusPage(awa.events());
+    }
+
+    @Override
+    public Response handle(Request request) {
+        if (!METHODS.contains(request.method())) {
+            return Response.text(405, "this interface is read-only").with("Allow", "GET, HEAD, OPTIONS");
+        }
+        if (request.isProbe()) {
+            return probes.respond(request);
+        }
+        return switch (request.path()) {
+            case "/" -> page(request);
+            case "/status.json" -> Response.of(200, "application/json", statusDocument());
+            case "/metrics" -> Response.of(200, Metrics.CONTENT_TYPE, Metrics.of(awa));
+            default ->
+                Response.text(
+                        404,
+                        "not found; the paths are /, /status.json, /metrics, /health, /ready, /master, /leadership/NAME and /package/NAME");
+        };
+    }
+
+    private String statusDocument() {
+        return json.createObjectBuilder(StatusDocument.of(awa.status())).build() + "\n";
+    }
+
+    /** The age is a header, so that the page itself, and its entity tag, change only with the cluster. */
+    private Response page(Request request) {
+        LocalState state = awa.localState(); // read first: the status is then at most this old
+        ClusterStatus status = awa.status();
+        StatusPage.Rendered rendered = page.render(status, state);
+        boolean isKnown = request.header("If-None-Match")
+                .filter(tags -> tags.contains(rendered.tag()))
+                .isPresent();
+        return Response.of(isKnown ? 304 : 200, "text/html; charset=utf-8", isKnown ? "" : rendered.html())
+                .with("ETag", rendered.tag())
+                .with("Content-Security-Policy", page.securityPolicy())
+                .with("Awa-Status-Time", status.takenAt().toString())
+                .with("Awa-Status-Age", Long.toString(state.statusAge().toMillis()));
+    }
+}

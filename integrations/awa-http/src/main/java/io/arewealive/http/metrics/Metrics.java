@@ -1,0 +1,87 @@
+package io.arewealive.http.metrics;
+
+import io.arewealive.Awa;
+import io.arewealive.log.LogStatus;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Health;
+import io.arewealive.status.LocalState;
+import io.arewealive.status.Severity;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalDouble;
+
+/** The metrics of the cluster as one node observes it. They come from its published status, so they need no quorum. */
+public final class Metrics {
+
+    /** The media type of the metrics. */
+    public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+    private Metrics() {}
+
+    /** Returns all metrics. */
+    public static String of(Awa awa) {
+        LocalState state = awa.localState();
+        ClusterStatus status = awa.status();
+        LogStatus log = awa.log().status();
+        var out = new Exposition(status.cluster(), status.viewer());
+        addCluster(out, status);
+        addLocal(out, state, log);
+        NodeMetrics.add(out, status, log);
+        WorkMetrics.add(out, status);
+        return out.toString();
+    }
+
+    private static void addCluster(Exposition out, ClusterStatus status) {
+        out.gauge("awa_health", "Exit code of awa status: 0 healthy, 1 warning, 2 critical.")
+                .sample(Health.of(status).exitCode());
+        out.gauge("awa_problems", "Number of problems of this severity.");
+        for (Severity severity : Severity.values()) {
+            out.sample(
+                    status.problems().stream()
+                            .filter(problem -> problem.severity() == severity)
+                            .count(),
+                    "severity",
+                    severity.word());
+        }
+        out.gauge("awa_quorum", "1 if the viewer knows a leader that a majority of the voters follows.")
+                .sample(status.quorum());
+        out.gauge("awa_synced", "1 if the viewer has caught up and follows a leader.")
+                .sample(status.synced());
+        out.gauge("awa_voters", "Number of voters.").sample(status.voters().size());
+        out.gauge("awa_term", "Term of the replicated log; it increases with every election.")
+                .sample(status.term());
+        out.gauge("awa_epoch", "Epoch of the replicated log; it increases with every forced recovery.")
+                .sample(status.epoch());
+        out.gauge("awa_table_version", "Version of the node table.").sample(status.version());
+    }
+
+    private static void addLocal(Exposition out, LocalState state, LogStatus log) {
+        out.gauge("awa_status_age_seconds", "Age of the status from which these metrics are taken.")
+                .seconds(OptionalDouble.of((double) state.statusAge().toMillis()));
+        out.gauge("awa_keys_expiry_timestamp_seconds", "When the last key of the viewer expires.")
+                .timestamp(state.keyExpiry());
+        out.counter("awa_log_applied_entries_total", "Entries of the replicated log that the viewer has applied.")
+                .sample(log.applied());
+        out.gauge("awa_log_disk_bytes", "Disk space that the log and its snapshot use.")
+                .sample(log.disk().bytes());
+        out.gauge("awa_log_disk_failed", "1 if the log can no longer be written.")
+                .sample(log.disk().failure().isPresent());
+        state.dataDirectory().ifPresent(directory -> addFileSystem(out, directory));
+    }
+
+    private static void addFileSystem(Exposition out, Path directory) {
+        try {
+            FileStore store = Files.getFileStore(directory);
+            long available = store.getUsableSpace();
+            long size = store.getTotalSpace();
+            out.gauge("awa_disk_available_bytes", "Free space on the file system of the data directory.")
+                    .sample(available);
+            out.gauge("awa_disk_size_bytes", "Size of the file system of the data directory.")
+                    .sample(size);
+        } catch (IOException e) {
+            // Unknown values are omitted; the status reports a disk that fails.
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.arewealive.http.page;
+
+import io.arewealive.event.Event;
+import io.arewealive.history.Outage;
+import io.arewealive.node.NodeId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the page shows of the past.
+ *
+ * @param events the latest events, the newest first
+ * @param nodes the availability of each node
+ * @param quorumLost when the reporting node lost its quorum; empty if it has one, or if the time is unknown
+ */
+record Past(List<Event> events, Map<NodeId, NodeAvailability> nodes, Optional<Instant> quorumLost) {
+
+    static final Past UNKNOWN = new Past(List.of(), Map.of(), Optional.empty());
+
+    /** The availability of one node. The bars are complete and are not changed any more. */
+    record NodeAvailability(List<Element> bars, Optional<Outage> lastOutage) {}
+
+    Optional<NodeAvailability> of(NodeId node) {
+        return Optional.ofNullable(nodes.get(node));
+    }
+}

@@ -1,0 +1,108 @@
+package io.arewealive.http.page;
+
+import io.arewealive.event.Event;
+import io.arewealive.event.EventStream;
+import io.arewealive.event.Events;
+import io.arewealive.history.History;
+import io.arewealive.history.NodeHistory;
+import io.arewealive.history.StoredEvents;
+import io.arewealive.http.page.Past.NodeAvailability;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/** Derives the {@link Past} from the events of a node, and keeps it while nothing happens. Thread-safe. */
+final class PastReader {
+
+    private static final Duration MAX_AGE = Duration.ofSeconds(10);
+    private static final int LOCAL_EVENTS = 200;
+
+    private final Events stored;
+    private final EventCache cache;
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile Past past = Past.UNKNOWN;
+    private Instant derivedAt = Instant.EPOCH;
+    private long lastLocalNumber = -1;
+
+    PastReader(Events stored) {
+        this.stored = stored;
+        this.cache = new EventCache(stored, AvailabilityBar.DAYS.period());
+    }
+
+    /** Returns the previous result, without reading anything. */
+    Past last() {
+        return past;
+    }
+
+    /** Returns the past up to this status. While another thread reads events, returns the previous result instead of waiting. */
+    Past read(ClusterStatus status) {
+        if (lock.tryLock()) {
+            try {
+                Instant now = status.takenAt();
+                long localNumber = stored.last(EventStream.LOCAL);
+                boolean hasNewEvents = cache.update(now) || localNumber != lastLocalNumber;
+                if (hasNewEvents || Duration.between(derivedAt, now).abs().compareTo(MAX_AGE) >= 0) {
+                    past = derive(status, localNumber);
+                    derivedAt = now;
+                    lastLocalNumber = localNumber;
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+        return past;
+    }
+
+    /** Without a quorum there are no cluster events, so the node's own observations follow the last one. */
+    private Past derive(ClusterStatus status, long localNumber) {
+        List<Event> agreed = cache.latest();
+        Instant lastAgreed =
+                agreed.isEmpty() ? Instant.EPOCH : agreed.get(agreed.size() - 1).time();
+        List<Event> local = status.quorum() || localNumber == 0
+                ? List.of()
+                : stored.since(EventStream.LOCAL, Math.max(0, localNumber - LOCAL_EVENTS), LOCAL_EVENTS);
+        List<Event> events = Stream.concat(
+                        newestFirst(local).filter(event -> event.time().isAfter(lastAgreed)), newestFirst(agreed))
+                .limit(EventCache.LATEST)
+                .toList();
+        Optional<Instant> quorumLost = StoredEvents.lastLossOfQuorum(local);
+        Optional<Instant> unobservedSince =
+                status.quorum() ? Optional.empty() : Optional.of(quorumLost.orElse(lastAgreed));
+        return new Past(events, availability(status, unobservedSince), quorumLost);
+    }
+
+    private static Stream<Event> newestFirst(List<Event> events) {
+        return events.stream().sorted(Comparator.comparingLong(Event::number).reversed());
+    }
+
+    private Map<NodeId, NodeAvailability> availability(ClusterStatus status, Optional<Instant> unobservedSince) {
+        Instant now = status.takenAt();
+        List<Event> events = cache.forAvailability();
+        List<NodeHistory> hours = History.of(
+                        AvailabilityBar.HOURS.start(now), now, events, status.nodes(), unobservedSince)
+                .nodes();
+        List<NodeHistory> days = History.of(
+                        AvailabilityBar.DAYS.start(now), now, events, status.nodes(), unobservedSince)
+                .nodes();
+        Map<NodeId, NodeAvailability> byNode = new HashMap<>();
+        for (int i = 0; i < days.size(); i++) {
+            NodeHistory node = days.get(i);
+            byNode.put(
+                    node.id(),
+                    new NodeAvailability(
+                            List.of(
+                                    AvailabilityBar.HOURS.render(hours.get(i), now),
+                                    AvailabilityBar.DAYS.render(node, now)),
+                            node.outages().stream().reduce((earlier, later) -> later)));
+        }
+        return byNode;
+    }
+}

@@ -1,0 +1,44 @@
+package io.arewealive.http.page;
+
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Section;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds since when a problem exists: since its subject entered its current state. */
+final class ProblemTimes {
+
+    private final Map<String, Instant> bySubject = new HashMap<>();
+    private final Optional<Instant> quorumLost;
+
+    ProblemTimes(ClusterStatus status, Past past) {
+        this.quorumLost = past.quorumLost();
+        status.nodes().stream()
+                .filter(node -> node.state() != NodeState.ONLINE)
+                .forEach(node -> bySubject.put(node.name(), node.since()));
+        status.schedules().stream()
+                .filter(job -> !job.isWell())
+                .forEach(job ->
+                        bySubject.put("schedule " + job.name(), job.ended().orElse(job.began())));
+        var sections = status.sections();
+        sections.of(Section.PACKAGES)
+                .forEach(each -> each.since().ifPresent(since -> bySubject.put("package " + each.name(), since)));
+        sections.of(Section.SERVICES).forEach(each -> bySubject.put("service " + each.name(), each.since()));
+        sections.of(Section.INSTANCES).forEach(each -> bySubject.put("instance " + each.name(), each.since()));
+        sections.of(Section.CHECKS)
+                .forEach(each -> bySubject.put("check " + each.name() + " on " + each.node(), each.since()));
+        sections.of(Section.DRIVERS).forEach(each -> bySubject.put("driver " + each.name(), each.since()));
+        sections.of(Section.ACTIONS).forEach(each -> bySubject.put("action " + each.id(), each.since()));
+    }
+
+    /** Returns the time; empty if the status does not contain it. */
+    Optional<Instant> since(Problem problem) {
+        return problem.message().startsWith("no quorum")
+                ? quorumLost
+                : Optional.ofNullable(bySubject.get(problem.subject()));
+    }
+}

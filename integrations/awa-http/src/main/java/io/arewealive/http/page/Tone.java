@@ -1,0 +1,39 @@
+package io.arewealive.http.page;
+
+import io.arewealive.show.Words;
+import io.arewealive.status.Severity;
+
+/** How good a state is. Each tone has a color and a symbol, and is always shown with a word, so that no meaning depends on color. */
+enum Tone {
+    BAD("✕"),
+    WARN("▲"),
+    IDLE("–"),
+    GOOD("✓");
+
+    private final String symbol;
+
+    Tone(String symbol) {
+        this.symbol = symbol;
+    }
+
+    static Tone of(Severity severity) {
+        return switch (severity) {
+            case CRITICAL -> BAD;
+            case WARNING -> WARN;
+            case INFO -> IDLE;
+        };
+    }
+
+    String symbol() {
+        return symbol;
+    }
+
+    String cssClass() {
+        return Words.of(this);
+    }
+
+    /** Returns the word in this tone. The style sheet adds the symbol, which screen readers skip. */
+    Element mark(String word) {
+        return new Element("span", "mark " + cssClass()).text(word);
+    }
+}

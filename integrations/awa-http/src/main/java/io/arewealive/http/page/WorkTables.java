@@ -1,0 +1,151 @@
+package io.arewealive.http.page;
+
+import static io.arewealive.http.page.Cards.cell;
+import static io.arewealive.http.page.Cards.name;
+
+import io.arewealive.check.CheckStatus;
+import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.heartbeat.ServiceStatus;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.http.page.Cards.Row;
+import io.arewealive.show.Words;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Section;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The tables of leaderships, jobs, packages, services and checks. */
+record WorkTables(ClusterStatus status) {
+
+    /** A run starts a moment after its due time. */
+    private static final Duration OVERDUE_AFTER = Duration.ofSeconds(10);
+
+    /** Returns the tables that have rows. */
+    List<Element> render() {
+        List<Element> tables = new ArrayList<>();
+        List<LeadershipStatus> leaderships = status.leaderships().stream()
+                .filter(each -> !each.name().startsWith(PackageStatus.LEADERSHIP_PREFIX))
+                .toList();
+        add(
+                tables,
+                "Leaderships",
+                List.of("Name", "Leader", "Since", "Successor"),
+                leaderships,
+                WorkTables::leadership);
+        add(tables, "Jobs", List.of("Name", "Ran on", "Last run", "Next run"), status.schedules(), this::job);
+        add(
+                tables,
+                "Packages",
+                List.of("Name", "Node", "State", "Since"),
+                status.sections().of(Section.PACKAGES),
+                this::failoverPackage);
+        add(
+                tables,
+                "Services",
+                List.of("Name", "Host", "State", "Since"),
+                status.sections().of(Section.SERVICES),
+                this::service);
+        add(
+                tables,
+                "Checks",
+                List.of("Name", "Node", "Result", "Since"),
+                status.sections().of(Section.CHECKS),
+                this::check);
+        return tables;
+    }
+
+    private static <T> void add(
+            List<Element> tables, String heading, List<String> columns, List<T> rows, Function<T, Row> row) {
+        if (!rows.isEmpty()) {
+            tables.add(Cards.table(
+                    heading.toLowerCase(Locale.ROOT),
+                    heading,
+                    columns,
+                    rows.stream().map(row).toList()));
+        }
+    }
+
+    private static Row leadership(LeadershipStatus each) {
+        Tone tone = each.leader().isPresent() ? Tone.GOOD : Tone.WARN;
+        Element leader = each.leader()
+                .map(Cards::cell)
+                .orElseGet(() -> cell(tone.mark(each.problem().isPresent() ? "unknown" : "none"))
+                        .add(Cards.soft(each.problem().orElse(""))));
+        return new Row(
+                tone,
+                List.of(
+                        name(each.name(), ""),
+                        leader,
+                        time(each.since()),
+                        cell(each.next().orElse("none"))));
+    }
+
+    private Row job(ScheduleStatus job) {
+        Tone tone = job.isWell() ? Tone.GOOD : Tone.WARN;
+        boolean isOverdue = job.outcome() != ScheduleStatus.RunState.RUNNING
+                && job.next()
+                        .filter(next -> next.plus(OVERDUE_AFTER).isBefore(status.takenAt()))
+                        .isPresent();
+        Element next = isOverdue
+                ? cell(Tone.WARN.mark("overdue")).add(softTime(job.next().orElseThrow()))
+                : time(job.next());
+        Element last = cell(tone.mark(Words.of(job.outcome()))).add(softTime(job.began()));
+        return new Row(
+                isOverdue ? Tone.WARN : tone, List.of(name(job.name(), job.schedule()), cell(job.node()), last, next));
+    }
+
+    private Row failoverPackage(PackageStatus each) {
+        Tone tone = switch (each.state()) {
+            case RUNNING -> Tone.GOOD;
+            case STARTING, HALTING, HALTED -> Tone.IDLE;
+            case DEGRADED, WAITING -> Tone.WARN;
+            case FAILING, FAILED, BLOCKED -> Tone.BAD;
+        };
+        Element name = name(each.name(), String.join(", ", each.addresses()));
+        return row(name, each.node().orElse("none"), tone, Words.of(each.state()), each.since());
+    }
+
+    private Row service(ServiceStatus each) {
+        return row(
+                name(each.name(), each.mode()),
+                each.host(),
+                tone(each.code(), each.cause()),
+                each.code().text(),
+                Optional.of(each.since()));
+    }
+
+    private Row check(CheckStatus each) {
+        String result =
+                each.code() == StateCode.RUNNING ? "passed" : each.code().text();
+        return row(
+                name(each.name(), ""), each.node(), tone(each.code(), each.cause()), result, Optional.of(each.since()));
+    }
+
+    /** Without a quorum, the replicated states are no longer updated. */
+    private Row row(Element name, String place, Tone tone, String state, Optional<Instant> since) {
+        Element mark = status.quorum()
+                ? cell(tone.mark(state))
+                : cell(Tone.IDLE.mark("unknown")).add(Cards.soft("last known: " + state));
+        return new Row(tone, List.of(name, cell(place), mark, time(since)));
+    }
+
+    private static Tone tone(StateCode code, Optional<String> cause) {
+        return code == StateCode.RUNNING ? Tone.GOOD : Tone.of(Severity.of(code, cause));
+    }
+
+    private static Element time(Optional<Instant> time) {
+        return time.map(Times::withDistance).map(Cards::cell).orElseGet(() -> cell("–"));
+    }
+
+    private static Element softTime(Instant time) {
+        return Cards.soft("").add(Times.withDistance(time));
+    }
+}

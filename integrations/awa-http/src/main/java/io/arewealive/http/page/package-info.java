@@ -1,0 +1,5 @@
+/** Renders the status page. */
+@NullMarked
+package io.arewealive.http.page;
+
+import org.jspecify.annotations.NullMarked;

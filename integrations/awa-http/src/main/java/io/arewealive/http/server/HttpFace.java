@@ -1,0 +1,28 @@
+package io.arewealive.http.server;
+
+import io.arewealive.face.Face;
+import io.arewealive.face.FaceContext;
+
+/** Opens {@code awa.http.port}, if it is set. */
+public final class HttpFace implements Face {
+
+    /** For {@link java.util.ServiceLoader}. */
+    public HttpFace() {}
+
+    @Override
+    public String name() {
+        return "http";
+    }
+
+    /** Returns true: load balancers must see that the node is stopping, and send requests to its packages until these have moved. */
+    @Override
+    public boolean staysOpenWhileStopping() {
+        return true;
+    }
+
+    /** @throws io.arewealive.StartException if the port cannot be opened */
+    @Override
+    public AutoCloseable open(FaceContext context) {
+        return context.setting("awa.http.port").isPresent() ? HttpPort.open(context) : () -> {};
+    }
+}

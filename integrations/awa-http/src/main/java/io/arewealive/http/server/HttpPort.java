@@ -1,0 +1,138 @@
+package io.arewealive.http.server;
+
+import io.arewealive.StartException;
+import io.arewealive.StartException.Reason;
+import io.arewealive.config.Setting;
+import io.arewealive.face.FaceContext;
+import io.arewealive.face.ServerTls;
+import io.arewealive.http.StatusHandler;
+import io.arewealive.node.Node;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the web server from the settings: plain on loopback, and otherwise with TLS and passwords. */
+final class HttpPort {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpPort.class);
+    private static final String USERS = "awa.jmx.users.";
+    private static final String PASSWORD = ".password";
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
+
+    private final FaceContext context;
+    private final String bind;
+    private final int port;
+
+    private HttpPort(FaceContext context) {
+        this.context = context;
+        this.bind = context.setting("awa.http.bind").orElse("127.0.0.1");
+        this.port = Integer.parseInt(context.setting("awa.http.port").orElseThrow());
+    }
+
+    static AutoCloseable open(FaceContext context) {
+        return new HttpPort(context).open();
+    }
+
+    private WebServer open() {
+        try {
+            InetAddress address = InetAddress.getByName(bind);
+            boolean isLocal = address.isLoopbackAddress();
+            StatusHandler endpoints = StatusHandler.of(context.awa());
+            List<String> hosts = hosts();
+            Protocol protocol = isLocal
+                    ? new Protocol(new HostCheck(endpoints, hosts), socket -> socket)
+                    : secured(endpoints, hosts);
+            String node = context.awa().status().viewer();
+            var server = new WebServer(
+                    listen(address),
+                    protocol,
+                    ConnectionLimits.STANDARD,
+                    (name, work) -> context.thread(name + "-" + node, work));
+            LOG.info("node={} status page at {}://{}/", node, isLocal ? "http" : "https", Node.address(bind, port));
+            return server;
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private Protocol secured(StatusHandler endpoints, List<String> hosts) {
+        ServerTls tls = context.tls()
+                .orElseThrow(() -> new StartException(
+                        Reason.INCOMPLETE,
+                        "awa.http.bind: " + bind
+                                + " is not a loopback address, so it needs TLS; set awa.security.keystore"));
+        boolean publicProbes = context.setting("awa.http.public-probes")
+                .map(Boolean::parseBoolean)
+                .orElse(false);
+        return new Protocol(
+                new PasswordCheck(endpoints, passwords(), publicProbes), socket -> tls.secure(socket, hosts));
+    }
+
+    private List<String> hosts() {
+        return Stream.of(
+                        bind,
+                        context.setting("awa.node.host").orElse(""),
+                        context.setting("awa.http.hosts").orElse(""))
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(String::strip)
+                .filter(host -> !host.isEmpty() && !WILDCARDS.contains(host))
+                .toList();
+    }
+
+    private Map<String, String> passwords() {
+        Map<String, String> byUser = new HashMap<>();
+        for (Setting setting : context.effective()) {
+            String key = setting.key();
+            if (key.startsWith(USERS) && key.endsWith(PASSWORD)) {
+                String user = key.substring(USERS.length(), key.length() - PASSWORD.length());
+                context.setting(key).ifPresent(password -> byUser.put(user, password));
+            }
+        }
+        return byUser;
+    }
+
+    private ServerSocket listen(InetAddress address) throws IOException {
+        var socket = new ServerSocket();
+        try {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(address, port), ConnectionLimits.BACKLOG);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private StartException failure(IOException e) {
+        String address = Node.address(bind, port);
+        String message = String.valueOf(e.getMessage());
+        if (e instanceof BindException && message.contains("in use")) {
+            return new StartException(
+                    Reason.PORT_IN_USE,
+                    "awa.http.port: " + address + " is in use; stop the other process, or configure another port",
+                    e);
+        }
+        if (e instanceof UnknownHostException || (e instanceof BindException && message.contains("assign"))) {
+            return new StartException(
+                    Reason.NOT_YET,
+                    "awa.http.bind: " + bind + " is currently not an address of this machine (" + message
+                            + "); restart when the network is up, or configure another address",
+                    e);
+        }
+        return new StartException(
+                Reason.INCOMPLETE,
+                "awa.http.port: " + address + " cannot be opened (" + message
+                        + "); configure another port, from 1024 for ordinary users",
+                e);
+    }
+}

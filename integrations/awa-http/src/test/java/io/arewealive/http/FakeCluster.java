@@ -1,0 +1,214 @@
+package io.arewealive.http;
+
+import io.arewealive.Awa;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventStream;
+import io.arewealive.event.EventType;
+import io.arewealive.event.Events;
+import io.arewealive.failover.Failover;
+import io.arewealive.log.Log;
+import io.arewealive.log.LogMember;
+import io.arewealive.log.LogStatus;
+import io.arewealive.node.ChangeHash;
+import io.arewealive.node.Votes;
+import io.arewealive.proof.Statuses;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.LocalState;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Section;
+import io.arewealive.status.Sections;
+import io.arewealive.status.Severity;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+
+/** A cluster of any size as db-1 observes it, with a clock that the test moves. */
+public final class FakeCluster implements Events {
+
+    public static final Instant START = Instant.parse("2026-08-20T08:00:00Z");
+
+    private final Map<String, NodeStatus> nodes = new LinkedHashMap<>();
+    private final List<Event> events = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
+    private final Set<String> held = new HashSet<>();
+    private Instant now = START;
+    private Sections sections = Sections.EMPTY;
+    private LocalState state = new LocalState(LocalState.Phase.RUNNING);
+    private boolean quorum = true;
+
+    /** Creates the nodes db-1, db-2, … at {@link #START}. */
+    public FakeCluster(int size) {
+        for (int number = 1; number <= size; number++) {
+            String name = "db-" + number;
+            String role = number == 1 ? "leader" : number <= 3 ? "voter" : "observer";
+            nodes.put(name, Statuses.node(name, NodeState.UNKNOWN, ""));
+            change(name, Map.of("role", role, "host", "10.0." + number / 256 + "." + number % 256));
+            setState(name, NodeState.ONLINE, "");
+        }
+    }
+
+    public synchronized FakeCluster advance(Duration time) {
+        now = now.plus(time);
+        return this;
+    }
+
+    public synchronized Instant now() {
+        return now;
+    }
+
+    public synchronized void change(String node, Map<String, ?> columns) {
+        nodes.put(node, NodeStatus.COLUMNS.with(nodes.get(node), columns));
+    }
+
+    /** Changes the state of a node, with the event and the problem that a real node reports. */
+    public synchronized FakeCluster setState(String name, NodeState next, String reason) {
+        NodeStatus before = nodes.get(name);
+        boolean isOnline = next == NodeState.ONLINE;
+        change(name, Map.of("status", next.word(), "reason", reason, "since", now));
+        problems.removeIf(problem -> problem.subject().equals(name));
+        if (!isOnline) {
+            add(new Problem(
+                    Severity.CRITICAL,
+                    name,
+                    "offline since " + now + ": " + reason,
+                    "start it on " + before.host() + ", or remove it: awa node delete " + name));
+        }
+        Map<String, String> details = Map.of(
+                "node", before.id().toString(),
+                "from", before.state().word(),
+                "to", next.word(),
+                "reason", reason,
+                "away", (before.state() == NodeState.OFFLINE ? before.since() : now).toString());
+        String message = name + " is " + next.word() + (isOnline ? "" : ": " + reason);
+        return record(EventType.NODE_STATUS, isOnline ? Severity.INFO : Severity.CRITICAL, message, details);
+    }
+
+    public FakeCluster outage(String name, Duration length, String reason) {
+        return setState(name, NodeState.OFFLINE, reason).advance(length).setState(name, NodeState.ONLINE, "");
+    }
+
+    public synchronized FakeCluster record(
+            EventType type, Severity severity, String message, Map<String, String> details) {
+        events.add(
+                new Event(EventStream.CLUSTER, events.size() + 1L, now, type, severity, "cluster", message, details));
+        return this;
+    }
+
+    public synchronized void add(Problem problem) {
+        problems.add(problem);
+        problems.sort(Comparator.comparing(Problem::severity).reversed());
+    }
+
+    public synchronized <T> void set(Section<T> section, List<T> rows) {
+        sections = sections.with(section, rows);
+    }
+
+    public synchronized void set(Sections all) {
+        sections = all;
+    }
+
+    public synchronized void set(LocalState next) {
+        state = next;
+    }
+
+    public synchronized void setQuorum(boolean next) {
+        quorum = next;
+    }
+
+    /** Lets db-1 hold the leases of exactly these leaderships. */
+    public synchronized void hold(String... leaderships) {
+        held.clear();
+        held.addAll(List.of(leaderships));
+    }
+
+    public synchronized ClusterStatus status() {
+        List<NodeStatus> all = List.copyOf(nodes.values());
+        List<String> voters = nodes.keySet().stream().limit(3).toList();
+        return new ClusterStatus(
+                "orders",
+                now,
+                "db-1",
+                all.get(0).id(),
+                17,
+                ChangeHash.EMPTY,
+                quorum,
+                quorum,
+                Optional.of("db-1").filter(leader -> quorum),
+                3,
+                1,
+                voters,
+                "tls",
+                all,
+                problems,
+                sections);
+    }
+
+    private synchronized LogStatus logStatus() {
+        return LogStatus.nothing("db-1")
+                .with(nodes.values().stream()
+                        .map(node -> new LogMember(
+                                node.id(),
+                                node.name(),
+                                node.role(),
+                                node.state(),
+                                Votes.AUTO,
+                                false,
+                                OptionalLong.of(9),
+                                node.lag(),
+                                node.lastSeen()))
+                        .toList());
+    }
+
+    private synchronized LocalState localState() {
+        return state;
+    }
+
+    private synchronized boolean isLeader(Object name) {
+        return held.contains(name);
+    }
+
+    @Override
+    public synchronized long last(EventStream stream) {
+        return stream == EventStream.CLUSTER ? events.size() : 0;
+    }
+
+    @Override
+    public synchronized List<Event> since(EventStream stream, long number, int limit) {
+        return events.stream().limit(last(stream)).skip(number).limit(limit).toList();
+    }
+
+    /** Returns a node that can only be read, so a handler that changes anything fails. */
+    public Awa awa() {
+        Log log = implement(Log.class, Map.of("status", none -> logStatus()));
+        Failover failover = implement(Failover.class, Map.of("isLeader", arguments -> isLeader(arguments[0])));
+        return implement(
+                Awa.class,
+                Map.of(
+                        "status", none -> status(),
+                        "localState", none -> localState(),
+                        "events", none -> this,
+                        "log", none -> log,
+                        "failover", none -> failover));
+    }
+
+    private static <T> T implement(Class<T> type, Map<String, Function<Object[], Object>> methods) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (self, method, arguments) -> Optional.ofNullable(methods.get(method.getName()))
+                        .orElseThrow(() -> new UnsupportedOperationException(method.getName()))
+                        .apply(arguments)));
+    }
+}

@@ -1,0 +1,91 @@
+package io.arewealive.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.event.EventType;
+import io.arewealive.heartbeat.ServiceStatus;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.proof.Examples;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Section;
+import io.arewealive.status.Severity;
+import jakarta.json.Json;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** Whatever users type stays text: it changes the structure of no response. */
+class UserTextTest {
+
+    private static final Pattern SAMPLE =
+            Pattern.compile("# .*|\\w+\\{(\\w+=\"([^\"\\\\\n]|\\\\[\\\\\"n])*+\",?)++} [-0-9.E]+", Pattern.UNIX_LINES);
+
+    @Provide
+    Arbitrary<String> texts() {
+        return Arbitraries.of(
+                        "<",
+                        ">",
+                        "\"",
+                        "'",
+                        "&",
+                        "\\",
+                        "\n",
+                        "\r\n",
+                        "\0",
+                        "}",
+                        "</title>",
+                        "<script>",
+                        "<!--",
+                        "ü",
+                        "\u2028",
+                        "a",
+                        "9999-99-99T99:99:99Z")
+                .list()
+                .ofMinSize(1)
+                .ofMaxSize(6)
+                .map(parts -> String.join("", parts));
+    }
+
+    @Property(tries = 100, seed = "29")
+    void staysText(@ForAll("texts") String text) {
+        StatusHandler handler = handlerWith(text);
+        Response page = handler.handle(new Request("GET", "/"));
+        Response plain = handlerWith("x").handle(new Request("GET", "/"));
+
+        assertEquals(structure(plain.body()), structure(page.body()));
+        page.headers().values().forEach(value -> assertTrue(value.matches("[ -~]*"), value));
+        for (String line : handler.handle(new Request("GET", "/metrics")).body().split("\n", 0)) {
+            assertTrue(SAMPLE.matcher(line).matches(), line);
+        }
+        try (var json = Json.createReader(new StringReader(
+                handler.handle(new Request("GET", "/status.json")).body()))) {
+            assertEquals(
+                    text,
+                    json.readObject().getJsonArray("services").getJsonObject(0).getString("name"));
+        }
+    }
+
+    private static String structure(String html) {
+        return html.replaceAll("[^<>\"]", "");
+    }
+
+    private static StatusHandler handlerWith(String text) {
+        var cluster = new FakeCluster(3).setState("db-2", NodeState.OFFLINE, text);
+        cluster.change("db-2", Map.of("name", text, "software", text));
+        cluster.add(new Problem(Severity.CRITICAL, text + "!", text, text));
+        cluster.record(EventType.SERVICE, Severity.WARNING, text, Map.of());
+        cluster.set(
+                Section.SERVICES,
+                List.of(ServiceStatus.COLUMNS.with(
+                        Examples.shop(StateCode.SILENT, text), Map.of("name", text, "host", text))));
+        return StatusHandler.of(cluster.awa());
+    }
+}

@@ -1,0 +1,136 @@
+package io.arewealive.http.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.http.ExampleClusters;
+import io.arewealive.http.FakeCluster;
+import io.arewealive.status.LocalState;
+import io.arewealive.status.LocalState.Phase;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StatusPageTest {
+
+    private static final LocalState RUNNING = new LocalState(Phase.RUNNING);
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0 | ✓ orders: Everything is all right",
+                "1 | ✕ orders: db-4 is offline",
+                "2 | ✕ orders: db-4 and db-5 are offline",
+                "3 | ✕ orders: 3 nodes are offline"
+            })
+    void namesOfflineNodesInTitle(int offline, String expected) {
+        var cluster = new FakeCluster(6);
+        for (int i = 0; i < offline; i++) {
+            cluster.setState("db-" + (4 + i), NodeState.OFFLINE, "unreachable");
+        }
+
+        assertEquals(expected, title(cluster, RUNNING));
+    }
+
+    @Test
+    void namesWorstProblemInTitle() {
+        var cluster = new FakeCluster(3);
+        cluster.add(new Problem(Severity.WARNING, "service shop", "degraded: 2 of 3 workers", ""));
+        assertEquals("▲ orders: service shop: degraded", title(cluster, RUNNING));
+
+        cluster.setState("db-2", NodeState.OFFLINE, "unreachable").setQuorum(false);
+        assertEquals("✕ orders: No quorum: writes and jobs have stopped", title(cluster, RUNNING));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "JOINING  | 0 | ▲ orders: db-1 has not joined the cluster",
+                "STOPPING | 0 | – orders: db-1 is stopping",
+                "FAILED   | 0 | ✕ orders: db-1 has failed",
+                "RUNNING  | 5 | ? orders: out of date"
+            })
+    void isNotGreenUnlessNodeWorks(Phase phase, int ageSeconds, String expected) {
+        assertEquals(
+                expected,
+                title(
+                        new FakeCluster(3),
+                        new LocalState(phase, Duration.ofSeconds(ageSeconds), Optional.empty(), Optional.empty())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 30, 300})
+    void showsWhatMattersWithoutExpandingAnything(int size) {
+        FakeCluster cluster = ExampleClusters.withOutage(size);
+        String last = "db-" + size;
+        cluster.setState(last, NodeState.OFFLINE, "cable");
+
+        String text = visibleText(cluster);
+
+        assertContains(
+                text,
+                "service shop: certificate ends soon: in 13 days since 2026-11-20 11:49:10 UTC What to do: renew");
+        assertContains(text, "Offline since 2026-11-20 11:50:00 UTC : cable");
+        assertContains(text, "Last outage 2026-11-19 21:14:05 UTC , for 7 min: process ended");
+        assertContains(text, "nightly-report 0 2 * * * UTC db-1 done 2026-11-20 02:00:00 UTC 2026-11-21 02:00:00 UTC");
+        assertContains(text, "web 10.0.0.50/32 db-2 running");
+    }
+
+    @Test
+    void showsReplicatedStatesAsUnknownWithoutQuorum() {
+        FakeCluster cluster = ExampleClusters.withOutage(3);
+        cluster.setQuorum(false);
+
+        assertContains(visibleText(cluster), "web 10.0.0.50/32 db-2 unknown last known: running");
+    }
+
+    @Test
+    void marksJobThatDidNotStart() {
+        FakeCluster cluster = ExampleClusters.withOutage(3).advance(Duration.ofMinutes(10));
+        assertFalse(visibleText(cluster).contains("overdue"));
+
+        assertContains(visibleText(cluster.advance(Duration.ofSeconds(11))), "overdue 2026-11-20 12:00:00 UTC");
+    }
+
+    @Test
+    void isSmallerThan50KbWith30NodesThatHaveAllFailedBefore() {
+        FakeCluster cluster = ExampleClusters.withOutage(30);
+        for (int number = 4; number <= 30; number++) {
+            cluster.advance(Duration.ofHours(1)).outage("db-" + number, Duration.ofMinutes(3), "process ended");
+        }
+
+        int bytes = html(cluster, RUNNING).getBytes(UTF_8).length;
+
+        assertTrue(bytes < 50_000, bytes + " bytes");
+    }
+
+    private static String html(FakeCluster cluster, LocalState state) {
+        return new StatusPage(cluster).render(cluster.status(), state).html();
+    }
+
+    private static String title(FakeCluster cluster, LocalState state) {
+        return html(cluster, state).replaceFirst("(?s).*?<title>(.*?)</title>.*", "$1");
+    }
+
+    private static String visibleText(FakeCluster cluster) {
+        String html = html(cluster, RUNNING);
+        return html.substring(html.indexOf("<main>"))
+                .replaceAll("<details>.*?</details>", "")
+                .replaceAll("<[^>]*>", " ")
+                .replaceAll(" +", " ");
+    }
+
+    private static void assertContains(String text, String expected) {
+        assertTrue(text.contains(expected), text);
+    }
+}

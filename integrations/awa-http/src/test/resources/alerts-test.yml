@@ -1,0 +1,105 @@
+# For promtool test rules. Each case lists all alerts that fire after ten minutes.
+rule_files:
+  - ../../../../../awa-standalone/src/dist/share/prometheus/awa-alerts.yml
+evaluation_interval: 1m
+tests:
+  - name: an isolated node does not make the others offline
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",viewer="b"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",viewer="x"}', values: '0+0x10'}
+      - {series: 'awa_node_info{cluster="c",viewer="a",node="x",state="offline",lifetime="permanent"}', values: '1+0x10'}
+      - {series: 'awa_node_info{cluster="c",viewer="b",node="x",state="offline",lifetime="permanent"}', values: '1+0x10'}
+      - {series: 'awa_node_info{cluster="c",viewer="x",node="a",state="offline",lifetime="permanent"}', values: '1+0x10'}
+      - {series: 'awa_node_info{cluster="c",viewer="x",node="b",state="offline",lifetime="permanent"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaNodeOffline",node="x"}', value: 1}
+          - {labels: '{alertname="AwaNodeIsolated",viewer="x"}', value: 1}
+  - name: no node has a quorum
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '0+0x10'}
+      - {series: 'awa_node_info{cluster="c",viewer="a",node="b",state="offline",lifetime="permanent"}', values: '1+0x10'}
+      - {series: 'up{job="awa",instance="b"}', values: '0+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaNoQuorum"}', value: 1}
+          - {labels: '{alertname="AwaTargetDown"}', value: 1}
+  - name: intended states raise no alert
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",viewer="b"}', values: '1+0x10'}
+      - {series: 'awa_node_info{cluster="c",viewer="a",node="x",state="offline",lifetime="permanent"}', values: '1+0x10'}
+      - {series: 'awa_node_maintenance{cluster="c",viewer="a",node="x"}', values: '1+0x10'}
+      - {series: 'awa_node_info{cluster="c",viewer="a",node="y",state="offline",lifetime="ephemeral"}', values: '1+0x10'}
+      - {series: 'awa_package_running{cluster="c",viewer="a",name="web"}', values: '0+0x10'}
+      - {series: 'awa_package_info{cluster="c",viewer="a",name="web",state="halted"}', values: '1+0x10'}
+      - {series: 'awa_leadership_has_leader{cluster="c",viewer="a",name="package.web"}', values: '0+0x10'}
+      - {series: 'awa_service_info{cluster="c",viewer="a",name="shop",level="info"}', values: '1+0x10'}
+      - {series: 'awa_job_next_run_timestamp_seconds{cluster="c",viewer="a",name="long"}', values: '0+0x10'}
+      - {series: 'awa_job_info{cluster="c",viewer="a",name="long",outcome="running"}', values: '1+0x10'}
+      - {series: 'awa_keys_expiry_timestamp_seconds{cluster="c",viewer="a"}', values: '2678400+0x10'}
+      - {series: 'awa_status_age_seconds{cluster="c",viewer="a"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+  - name: work fails
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",viewer="b"}', values: '1+0x10'}
+      - {series: 'awa_package_running{cluster="c",viewer="a",name="web"}', values: '0+0x10'}
+      - {series: 'awa_package_running{cluster="c",viewer="b",name="web"}', values: '0+0x10'}
+      - {series: 'awa_leadership_has_leader{cluster="c",viewer="a",name="import"}', values: '0+0x10'}
+      - {series: 'awa_service_info{cluster="c",viewer="a",name="shop",level="critical"}', values: '1+0x10'}
+      - {series: 'awa_check_info{cluster="c",viewer="a",name="disk",node="b",level="warning"}', values: '1+0x10'}
+      - {series: 'awa_job_next_run_timestamp_seconds{cluster="c",viewer="a",name="report"}', values: '0+0x10'}
+      - {series: 'awa_job_info{cluster="c",viewer="a",name="report",outcome="failed"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaPackageDown",name="web"}', value: 1}
+          - {labels: '{alertname="AwaNoLeader",name="import"}', value: 1}
+          - {labels: '{alertname="AwaServiceDown",name="shop"}', value: 1}
+          - {labels: '{alertname="AwaCheckFailed",name="disk",node="b"}', value: 1}
+          - {labels: '{alertname="AwaJobFailed",name="report"}', value: 1}
+          - {labels: '{alertname="AwaJobOverdue",name="report"}', value: 1}
+  - name: a node has problems of its own
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",viewer="b"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",viewer="x"}', values: '1+0x10'}
+      - {series: 'awa_node_clock_offset_seconds{cluster="c",viewer="a",node="b"}', values: '0+0x10'}
+      - {series: 'awa_node_clock_offset_seconds{cluster="c",viewer="b",node="a"}', values: '0+0x10'}
+      - {series: 'awa_node_clock_offset_seconds{cluster="c",viewer="a",node="x"}', values: '-3+0x10'}
+      - {series: 'awa_node_clock_offset_seconds{cluster="c",viewer="b",node="x"}', values: '-3+0x10'}
+      - {series: 'awa_node_clock_offset_seconds{cluster="c",viewer="x",node="a"}', values: '3+0x10'}
+      - {series: 'awa_node_clock_offset_seconds{cluster="c",viewer="x",node="b"}', values: '3+0x10'}
+      - {series: 'awa_node_clock_offset_seconds{cluster="c",viewer="x",node="x"}', values: '0+0x10'}
+      - {series: 'awa_status_age_seconds{cluster="c",viewer="x"}', values: '9+0x10'}
+      - {series: 'awa_log_disk_failed{cluster="c",viewer="x"}', values: '1+0x10'}
+      - {series: 'awa_disk_available_bytes{cluster="c",viewer="x"}', values: '4+0x10'}
+      - {series: 'awa_disk_size_bytes{cluster="c",viewer="x"}', values: '100+0x10'}
+      - {series: 'awa_keys_expiry_timestamp_seconds{cluster="c",viewer="x"}', values: '2505600+0x10'}
+      - {series: 'awa_node_lag_entries{cluster="c",viewer="a",node="x"}', values: '5000+0x10'}
+      - {series: 'awa_node_online{cluster="c",viewer="a",node="x"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaClockOffset",node="x"}', value: 1}
+          - {labels: '{alertname="AwaNodeBlocked",viewer="x"}', value: 1}
+          - {labels: '{alertname="AwaDiskFailed",viewer="x"}', value: 1}
+          - {labels: '{alertname="AwaDiskAlmostFull",viewer="x"}', value: 1}
+          - {labels: '{alertname="AwaKeysExpire"}', value: 1}
+          - {labels: '{alertname="AwaNodeBehind",node="x"}', value: 1}
