@@ -1,8 +1,8 @@
 package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;

@@ -19,6 +19,8 @@ import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;

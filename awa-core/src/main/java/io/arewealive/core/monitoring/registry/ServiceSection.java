@@ -29,12 +29,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -294,17 +296,28 @@ public final class ServiceSection {
                         info.cluster(),
                         info.host()),
                 isKnown ? step.orElse(record.code()) : StateCode.UNKNOWN,
-                record.since(),
+                isKnown ? record.since() : unknownSince(key, record, status),
                 isKnown && step.isEmpty() ? record.previous() : Optional.of(record.code()),
                 node,
                 isKnown
                         ? record.flapping() ? Optional.of("it is flapping" + detail(record)) : record.problem()
                         : Optional.of(unmonitoredReason(key, status)),
-                record.code() == StateCode.RUNNING && step.isEmpty()
+                isKnown && record.code() == StateCode.RUNNING && step.isEmpty()
                         ? Optional.empty()
                         : AlertSuppression.findCause(key, info.host(), page, status, actions.now()),
                 actions(key, actions),
                 record.monitoredSince());
+    }
+
+    /** The state became unknown with the loss of the check's node, or of the last node that could monitor it or form a quorum. */
+    private static Instant unknownSince(String key, ServiceRecord record, ClusterStatus status) {
+        boolean isOfOneNode = status.quorum() && Level.of(key) == Level.CHECKS;
+        return status.nodes().stream()
+                .filter(node -> node.state() != NodeState.ONLINE)
+                .filter(node ->
+                        !isOfOneNode || node.name().equals(LocalCheck.of(key).node()))
+                .map(NodeStatus::since)
+                .reduce(record.since(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
     private static String unmonitoredReason(String key, ClusterStatus status) {
