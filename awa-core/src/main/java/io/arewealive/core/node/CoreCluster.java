@@ -121,7 +121,8 @@ class CoreCluster implements Cluster {
                         sources.dispatch(),
                         settings(),
                         command -> commands.submit(commands.newCommandId(), command, WRITE_TIMEOUT),
-                        commands.author())
+                        commands.author(),
+                        commands.messages().wording())
                 .answer(json);
     }
 

@@ -39,6 +39,25 @@ final class EmbeddedWording implements UnaryOperator<String> {
             rule("awa kv lease revoke", "KvWrite.Revoke"),
             rule("awa kv list " + VALUE, "keyValue().list(\"$1\")"),
             rule("awa leadership show " + VALUE, "status().leaderships()"),
+            rule(
+                    "awa package move " + VALUE + " NODE --force",
+                    "packages().change(…) with a forced PackageChange.move(\"$1\", node)"),
+            rule("by awa package move", "by PackageChange.move"),
+            rule("awa package move " + VALUE + " " + VALUE, "PackageChange.move(\"$1\", \"$2\")"),
+            rule("awa package (stop|unbind) " + VALUE, "PackageChange.$1(\"$2\")"),
+            rule("awa package init( FILE)?", "packages().define(…)"),
+            rule("awa package (status|explain " + VALUE + ")", "Section.PACKAGES of status()"),
+            rule("awa check list", "Section.CHECKS of status()"),
+            rule("awa action list", "Section.ACTIONS of status()"),
+            rule("awa services status", "Section.SERVICES of status()"),
+            rule("awa instances status", "Section.INSTANCES of status()"),
+            rule("awa action clear", "command(\"{level:'actions', command:{action:'clear'}}\")"),
+            rule(
+                    "awa check silence " + VALUE + " " + VALUE,
+                    "command(\"{level:'checks', command:{action:'silence', group:'$1', type:'$2'}}\")"),
+            rule(
+                    "awa (action|check|service)s? (retry|forget|ack|unschedule|promote) " + VALUE,
+                    "command(\"{level:'$1s', command:{action:'$2', group:'$3'}}\")"),
             rule("run awa status", "call status()"),
             rule("awa status", "status()"));
 

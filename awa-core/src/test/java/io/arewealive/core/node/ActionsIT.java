@@ -235,7 +235,7 @@ class ActionsIT {
         assertEquals(2, actions(b).size());
         assertTrue(b.status().problems().stream()
                 .anyMatch(problem -> problem.subject().equals("action " + first)
-                        && problem.remedy().contains("awa action retry " + first)));
+                        && problem.remedy().contains("action:'retry', group:'" + first)));
 
         Files.createFile(file("mended"));
         command(b, "{level:'actions',command:{action:'retry',group:" + first + "}}");

@@ -172,7 +172,7 @@ class ChecksIT {
                     Files.readAllLines(directory.resolve("rare")).size(),
                     "an acknowledgement triggers no repair");
             String one = a.command("{level:'checks',command:{action:'unschedule',group:'rare',type:'b'}}");
-            assertTrue(one.contains("awa check silence rare b"), one);
+            assertTrue(one.contains("action:'silence', group:'rare', type:'b'"), one);
 
             a.command(
                     "{level:'checks',command:{action:'schedule',interval:'1h',checks:{rare:{type:'file_exists',path:'/'}}}}");

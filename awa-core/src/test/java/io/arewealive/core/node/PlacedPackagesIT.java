@@ -74,7 +74,7 @@ class PlacedPackagesIT {
             assertEquals(Map.of("db", "c"), nodes(c), "its own node knows that it runs");
             assertTrue(
                     a.status().problems().stream()
-                            .anyMatch(problem -> problem.remedy().contains("awa package move db NODE --force")),
+                            .anyMatch(problem -> problem.remedy().contains("forced PackageChange.move(\"db\", node)")),
                     () -> a.status().problems().toString());
 
             cluster.cuts.cut(a.id()); // now no node has a quorum

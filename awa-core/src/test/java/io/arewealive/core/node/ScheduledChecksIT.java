@@ -83,10 +83,35 @@ class ScheduledChecksIT {
 
             schedule(a, "{one:{type:'load',depends:'two'},two:{type:'load'}}");
             String refused = a.command("{level:'checks',command:{action:'unschedule',group:'two'}}");
-            assertTrue(refused.contains("awa check unschedule one"), refused);
+            assertTrue(refused.contains("action:'unschedule', group:'one'"), refused);
             a.command("{level:'checks',command:{action:'unschedule',group:'one'}}");
             a.command("{level:'checks',command:{action:'unschedule',group:'two'}}");
             awaiting().until(() -> a.status().sections().of(Section.CHECKS).isEmpty());
+        }
+    }
+
+    @Test
+    void passedCheckOfNodeInMaintenanceBecomesUnknownWithoutWarning() throws Exception {
+        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(17_610, "b", "a")) {
+            Awa viewer = cluster.node("b");
+            schedule(viewer, "{q:{type:'file_exists',path:'" + directory + "'}}");
+            awaiting().until(() -> check(viewer, "q").code() == StateCode.RUNNING);
+            viewer.maintenance()
+                    .begin(
+                            viewer.maintenance().newCommandId(),
+                            Optional.of(cluster.node("a").id()),
+                            Duration.ofHours(1),
+                            "",
+                            Duration.ofMinutes(1))
+                    .orElseThrow();
+            Instant passed = check(viewer, "q").since();
+
+            cluster.node("a").close();
+
+            awaiting()
+                    .until(() -> viewer.status().quorum() && check(viewer, "q").code() == StateCode.UNKNOWN);
+            assertEquals(Optional.of("a is in maintenance"), check(viewer, "q").cause());
+            assertTrue(check(viewer, "q").since().isAfter(passed));
         }
     }
 

@@ -42,7 +42,7 @@ final class ShutdownHandover {
             if (!run.awaitEnd(Duration.ofNanos(Math.max(1_000_000, end - nanos.getAsLong())))) {
                 LOG.warn(
                         "node={} package {} is not stopped after {} s, and this node no longer waits: its stop supervisor continues, and the other"
-                                + " nodes wait until the package is stopped; see awa package explain {}",
+                                + " nodes wait until the package is stopped; see the status of package {}",
                         node,
                         run.name(),
                         run.longestStop().toSeconds(),
@@ -59,8 +59,8 @@ final class ShutdownHandover {
                 while (isToBegin(run.name())) {
                     if (nanos.getAsLong() - end > 0) {
                         LOG.warn(
-                                "node={} package {} does not run on another node after {} s, and this node no longer waits; see awa package"
-                                        + " explain {}",
+                                "node={} package {} does not run on another node after {} s, and this node no longer waits; see the status of"
+                                        + " package {}",
                                 node,
                                 run.name(),
                                 run.longestStart().toSeconds(),

@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Translates monitoring commands in JSON into operations on behalf of one author. Responds to every input, including invalid ones. Thread-safe. */
 public final class CommandDispatcher {
@@ -46,6 +47,7 @@ public final class CommandDispatcher {
     private final ActionCommands actions;
     private final ServiceOperations services;
     private final CheckCommands checks;
+    private final UnaryOperator<String> wording;
 
     /**
      * Gives commands access to the node that executes them.
@@ -69,9 +71,14 @@ public final class CommandDispatcher {
      * Creates a dispatcher for one author.
      *
      * @param write writes on behalf of the author, and waits for the outcome
+     * @param wording adapts error messages to the kind of node
      */
     public CommandDispatcher(
-            CommandContext context, Settings settings, Function<Command, Outcome> write, String author) {
+            CommandContext context,
+            Settings settings,
+            Function<Command, Outcome> write,
+            String author,
+            UnaryOperator<String> wording) {
         var operations = new OperationContext(
                 context.status(),
                 new RecordUpdates(context.records(), write),
@@ -80,6 +87,7 @@ public final class CommandDispatcher {
                 author);
         this.context = context;
         this.settings = settings;
+        this.wording = wording;
         this.actions = new ActionCommands(new ActionOperations(operations), context.clock());
         this.services = new ServiceOperations(operations);
         this.checks = new CheckCommands(new CheckOperations(operations));
@@ -105,9 +113,11 @@ public final class CommandDispatcher {
         }
     }
 
-    private static String failed(StateCode code, String message, JsonObject command) {
+    private String failed(StateCode code, String message, JsonObject command) {
         return complete(
-                HeartbeatJson.JSON.createObjectBuilder(), HeartbeatJson.result(code, code.text(), message), command);
+                HeartbeatJson.JSON.createObjectBuilder(),
+                HeartbeatJson.result(code, code.text(), wording.apply(message)),
+                command);
     }
 
     private static String complete(JsonObjectBuilder answer, JsonObjectBuilder result, JsonObject command) {
@@ -183,7 +193,7 @@ public final class CommandDispatcher {
             return HeartbeatJson.result(
                     StateCode.NO_HEARTBEAT,
                     StateCode.NO_HEARTBEAT.text(),
-                    status.viewer() + " is not in the cluster yet; ask again when awa status shows it");
+                    status.viewer() + " is not in the cluster yet; ask again when it has joined");
         }
         TargetSelection all = TargetSelection.of(TargetSelection.ALL, TargetSelection.ALL, status);
         answer.add("command", request.command())
