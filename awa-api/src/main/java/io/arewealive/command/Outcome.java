@@ -1,5 +1,7 @@
 package io.arewealive.command;
 
+import io.arewealive.show.FailureText;
+
 /**
  * The outcome of a command: of any write to the cluster, such as a change of the node table, of a setting, of the voters, or of keys and
  * values.
@@ -154,7 +156,7 @@ public sealed interface Outcome {
 
         @Override
         public String explain() {
-            return "no quorum, nothing was written: " + message;
+            return FailureText.withCause("no quorum", ", nothing was written", message);
         }
     }
 
@@ -171,7 +173,7 @@ public sealed interface Outcome {
 
         @Override
         public String explain() {
-            return "no leader yet, try again: " + message;
+            return FailureText.withCause("no leader", " yet, try again", message);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.kv;
 
+import io.arewealive.show.FailureText;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,10 +18,10 @@ public sealed interface Reading<T> {
      */
     default T orElseThrow() {
         if (this instanceof NoQuorum<T> failure) {
-            throw new ReadException("no quorum, nothing was read: " + failure.message());
+            throw new ReadException(FailureText.withCause("no quorum", ", nothing was read", failure.message()));
         }
         if (this instanceof NoLeader<T> failure) {
-            throw new ReadException("no leader yet, try again: " + failure.message());
+            throw new ReadException(FailureText.withCause("no leader", " yet, try again", failure.message()));
         }
         return ((Found<T>) this).value();
     }

@@ -16,4 +16,9 @@ public final class FailureText {
         String text = of(failure);
         return text.substring(0, Math.min(text.length(), maxLength));
     }
+
+    /** Returns a message that begins with the cause of a failure, such as {@code no quorum}. One that does already is returned unchanged. */
+    public static String withCause(String cause, String consequence, String message) {
+        return message.startsWith(cause) ? message : cause + consequence + ": " + message;
+    }
 }

@@ -31,6 +31,13 @@ class OutcomeTest {
     }
 
     @Test
+    void namesTheCauseOnce() {
+        assertEquals("no quorum, nothing was written: 1 of 3", new Outcome.NoQuorum(ID, "1 of 3").explain());
+        assertEquals("no quorum: 1 of 3", new Outcome.NoQuorum(ID, "no quorum: 1 of 3").explain());
+        assertEquals("no leader: an election", new Outcome.NoLeader(ID, "no leader: an election").explain());
+    }
+
+    @Test
     void remainsUnknownAfterFailedRetry() {
         assertEquals(
                 "unknown", new Outcome.NoQuorum(ID, "1 of 3").afterUnknown().word());

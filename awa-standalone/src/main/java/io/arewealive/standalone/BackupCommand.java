@@ -6,6 +6,7 @@ import io.arewealive.core.storage.log.BadBackupException;
 import io.arewealive.jmx.Server;
 import io.arewealive.log.BackupOutcome;
 import io.arewealive.log.Log;
+import io.arewealive.show.FailureText;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.PrivateTextFile;
 import jakarta.json.Json;
@@ -86,7 +87,8 @@ final class BackupCommand extends ServerCommand {
     private BackupOutcome.Ready prepare(Log log) {
         BackupOutcome outcome = log.backup(serverOptions().timeout());
         if (outcome instanceof BackupOutcome.NoQuorum none) {
-            throw new CommandFailed(NO_QUORUM, "no quorum, nothing was written: " + none.message());
+            throw new CommandFailed(
+                    NO_QUORUM, FailureText.withCause("no quorum", ", nothing was written", none.message()));
         }
         if (outcome instanceof BackupOutcome.NotNow later) {
             throw new CommandFailed(NOT_NOW, "nothing was written: " + later.message());

@@ -1,6 +1,7 @@
 package io.arewealive.standalone.text;
 
 import io.arewealive.kv.Reading;
+import io.arewealive.show.FailureText;
 import java.math.BigDecimal;
 import java.time.Duration;
 
@@ -26,11 +27,15 @@ public final class KvReadings {
         if (reading instanceof Reading.NoQuorum<?> noQuorum) {
             return new ReadFailure(
                     "no-quorum",
-                    "no quorum: " + noQuorum.message() + "; read the local copy of this server with --local",
+                    FailureText.withCause("no quorum", "", noQuorum.message())
+                            + "; read the local copy of this server with --local",
                     Outcomes.NO_QUORUM);
         }
         if (reading instanceof Reading.NoLeader<?> noLeader) {
-            return new ReadFailure("no-leader", "no leader yet, try again: " + noLeader.message(), Outcomes.NO_LEADER);
+            return new ReadFailure(
+                    "no-leader",
+                    FailureText.withCause("no leader", " yet, try again", noLeader.message()),
+                    Outcomes.NO_LEADER);
         }
         throw new AssertionError("unhandled " + reading);
     }

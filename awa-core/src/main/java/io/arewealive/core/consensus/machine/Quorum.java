@@ -51,7 +51,13 @@ final class Quorum {
             return "no leader: " + reachable(voters).size() + " of " + voters.size()
                     + " voters can be reached, but none is the leader yet; nothing was written, try again in a moment";
         }
-        return describeMissing(voters) + ". Nothing was written; start them or repair the network, then try again";
+        return describeMissing(voters) + "; nothing was written. Start them or repair the network, then try again";
+    }
+
+    /** Returns what is missing, for the status. */
+    String describe() {
+        Set<NodeId> voters = context.raft.membership().voters();
+        return voters.isEmpty() ? "this node has not joined a cluster yet" : describeMissing(voters);
     }
 
     /** Returns what is missing and what to do, for a client whose read failed. */

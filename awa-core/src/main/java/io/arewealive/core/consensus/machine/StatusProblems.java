@@ -192,10 +192,10 @@ final class StatusProblems {
                                     "cluster",
                                     ownMismatch().isPresent()
                                             ? "no quorum: this node reaches no other voter"
-                                            : quorum.explain(),
+                                            : quorum.describe(),
                                     ownMismatch().isPresent()
                                             ? CHECK_THIS_NODE
-                                            : "the node table and this status remain readable; writes work again when there is a quorum"));
+                                            : "start the missing voters, or repair the network; until then nothing can be written, and nothing is lost"));
         } else if (!context.isSynced() && !early) {
             found.add(new Problem(
                     Severity.WARNING,

@@ -104,7 +104,8 @@ public final class FailureDecisions {
                     EventType.QUORUM,
                     Severity.INFO,
                     "cluster",
-                    "there was no leader from " + from + " to " + to + "; how the nodes were meanwhile is not known",
+                    "the states of the nodes from " + from + " to " + to
+                            + " are unknown, because the cluster was without a leader",
                     Map.of("from", from, "to", to));
         }
         return Optional.empty();

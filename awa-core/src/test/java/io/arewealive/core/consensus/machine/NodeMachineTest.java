@@ -286,7 +286,8 @@ class NodeMachineTest {
             var status = cluster.host(leader).snapshot().status();
             return !status.quorum()
                     && status.problems().stream()
-                            .anyMatch(problem -> problem.message().startsWith("no quorum: 1 of 3"));
+                            .anyMatch(problem -> problem.message().startsWith("no quorum: 1 of 3")
+                                    && problem.remedy().startsWith("start the missing voters"));
         });
 
         assertTrue(took.compareTo(detectionTime.plus(LocalCluster.LIVENESS.beat())) <= 0, took::toString);
