@@ -1,5 +1,7 @@
 package io.arewealive.core.settings;
 
+import java.util.List;
+
 /** Validates the settings of the HTTP port: other hosts get access only with TLS and a password. */
 record HttpRules(SettingValues values) {
 
@@ -14,7 +16,18 @@ record HttpRules(SettingValues values) {
                                     + " instead");
         }
         String bind = values.get(FaceKeys.HTTP_BIND);
-        if (values.find(FaceKeys.HTTP_PORT).isEmpty() || Loopback.is(bind)) {
+        if (values.find(FaceKeys.HTTP_PORT).isEmpty()) {
+            if (!Loopback.is(bind)) {
+                values.problems()
+                        .warn(
+                                FaceKeys.HTTP_BIND.name(),
+                                values.origin(FaceKeys.HTTP_BIND),
+                                "has no effect without " + FaceKeys.HTTP_PORT.name());
+            }
+            return;
+        }
+        requireOwnPort();
+        if (Loopback.is(bind)) {
             return;
         }
         if (!hasKeys) {
@@ -22,6 +35,18 @@ record HttpRules(SettingValues values) {
         }
         if (!new JmxRules(values).hasUsers()) {
             refuse(bind, "a user; set " + FaceKeys.JMX_PASSWORD.name() + "=${file:PATH}");
+        }
+    }
+
+    private void requireOwnPort() {
+        for (KeySpec<Integer> other : List.of(Keys.PORT, FaceKeys.JMX_PORT)) {
+            if (values.find(other).equals(values.find(FaceKeys.HTTP_PORT))) {
+                values.problems()
+                        .error(
+                                FaceKeys.HTTP_PORT.name(),
+                                values.origin(FaceKeys.HTTP_PORT),
+                                "is the same as " + other.name() + "; HTTP needs a port of its own");
+            }
         }
     }
 

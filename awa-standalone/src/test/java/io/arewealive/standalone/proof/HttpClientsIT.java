@@ -110,6 +110,10 @@ class HttpClientsIT {
             assertEquals(78, open.code(), open::toString);
             assertTrue(open.err().contains("needs TLS") && open.err().contains("needs a user"), open::toString);
 
+            Files.writeString(settings, port + port.replace("http", "node"));
+            Box.Result same = box.awa("config", "check");
+            assertTrue(same.code() != 0 && same.toString().contains("is the same as awa.node.port"), same::toString);
+
             Files.writeString(settings, port);
             Box.Result used = box.awa("server", "--first");
             assertEquals(76, used.code(), used::toString);

@@ -158,7 +158,7 @@ class HttpIT {
             browser.awaitText("#events", text -> text.contains("db-3"));
 
             servers.box(2).kill9();
-            browser.awaitText("#summary", text -> text.matches("(?s)No quorum.*since \\d\\d:.*"));
+            browser.awaitText("#summary", text -> text.matches("(?s)No quorum.*Since \\d\\d:.*"));
             assertEquals(List.of(), browser.errors());
         }
     }
@@ -174,7 +174,7 @@ class HttpIT {
         awaitResponse(box, "/ready?majority", "503 no quorum");
         assertEquals("200 ready", response(box, "/ready"));
         assertTrue(get(box, "/metrics").body().contains("awa_quorum{cluster=\"awa\",viewer=\"db-1\"} 0\n"));
-        awaitResponse(box, "/master", "503 not the leader");
+        awaitResponse(box, "/master", "503 not held by this node");
 
         box.kill9();
         box.start();

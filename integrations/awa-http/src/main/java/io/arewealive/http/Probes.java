@@ -88,7 +88,7 @@ record Probes(Awa awa) {
 
     private Response leadership(String name) {
         try {
-            return awa.failover().isLeader(name) ? yes("leader") : no("not the leader");
+            return awa.failover().isLeader(name) ? yes("held by this node") : no("not held by this node");
         } catch (IllegalArgumentException e) {
             return Response.text(404, "not a valid name of a leadership");
         }
@@ -97,14 +97,10 @@ record Probes(Awa awa) {
     /** The status alone is not sufficient: after a pause, it still names this node although another one has taken over. */
     private Response runningPackage(String name) {
         ClusterStatus status = awa.status();
-        Optional<PackageStatus> found = status.sections().of(Section.PACKAGES).stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst();
-        if (found.isEmpty()) {
-            return no("no package has this name");
-        }
-        boolean runsHere = found.get().isRunning()
-                && found.get().node().equals(Optional.of(status.viewer()))
+        boolean runsHere = status.sections().of(Section.PACKAGES).stream()
+                        .anyMatch(each -> each.name().equals(name)
+                                && each.isRunning()
+                                && each.node().equals(Optional.of(status.viewer())))
                 && awa.failover().isLeader(PackageStatus.LEADERSHIP_PREFIX + name);
         return runsHere ? yes("running") : no("not running on this node");
     }

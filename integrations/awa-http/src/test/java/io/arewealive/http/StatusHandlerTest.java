@@ -90,6 +90,10 @@ class StatusHandlerTest {
         cluster.hold("package.db");
         cluster.set(Section.PACKAGES, List.of(elsewhere));
         assertEquals(503, status("/package/db"));
+        assertEquals(
+                handler.handle(new Request("GET", "/package/db")),
+                handler.handle(new Request("GET", "/package/other")),
+                "reveals no names");
 
         cluster.set(Section.PACKAGES, List.of(PackageStatus.COLUMNS.with(elsewhere, Map.of("node", "db-1"))));
         assertEquals(

@@ -45,6 +45,7 @@ class UserTextTest {
                         "<script>",
                         "<!--",
                         "ü",
+                        Character.toString(0x202E),
                         "\u2028",
                         "a",
                         "9999-99-99T99:99:99Z")
@@ -61,6 +62,7 @@ class UserTextTest {
         Response plain = handlerWith("x").handle(new Request("GET", "/"));
 
         assertEquals(structure(plain.body()), structure(page.body()));
+        assertEquals(-1, page.body().indexOf(0x202E));
         page.headers().values().forEach(value -> assertTrue(value.matches("[ -~]*"), value));
         for (String line : handler.handle(new Request("GET", "/metrics")).body().split("\n", 0)) {
             assertTrue(SAMPLE.matcher(line).matches(), line);

@@ -85,17 +85,17 @@ enum AvailabilityBar {
                 .set("viewBox", "0 0 " + cellCount + " 10")
                 .set("preserveAspectRatio", "none")
                 .set("role", "img")
-                .set("aria-label", outages + (outages == 1 ? " outage" : " outages"));
+                .set("aria-label", outages + (outages == 1 ? " outage in " : " outages in ") + label);
         addPath(bar, cells, Cell.UP, "good", 10);
-        addPath(bar, cells, Cell.DOWN, "bad", 5);
         addPath(bar, cells, Cell.UNKNOWN, "idle", 1);
+        addPath(bar, cells, Cell.DOWN, "bad", 5);
         return new Element("p", "bar")
                 .add(new Element("span").text(label))
                 .add(bar)
                 .add(new Element("b").text(percent(node)));
     }
 
-    /** Draws adjacent cells as one rectangle, which keeps the page small; the style sheet adds the gaps. */
+    /** Draws adjacent cells as one rectangle, which keeps the page small. */
     private static void addPath(Element bar, List<Cell> cells, Cell kind, String cssClass, int height) {
         var path = new StringBuilder();
         int first = 0;

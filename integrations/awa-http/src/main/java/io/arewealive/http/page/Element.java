@@ -1,9 +1,13 @@
 package io.arewealive.http.page;
 
 import io.arewealive.text.Printable;
+import java.util.regex.Pattern;
 
 /** Builds an HTML element. All texts and attribute values are escaped; there is no way to add markup from a string. Not thread-safe. */
 final class Element {
+
+    /** These characters would reverse the text that follows them. */
+    private static final Pattern DIRECTION_CONTROLS = Pattern.compile("[\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
 
     private final String tag;
     private final StringBuilder attributes = new StringBuilder();
@@ -51,7 +55,9 @@ final class Element {
     }
 
     private static StringBuilder escape(StringBuilder html, String text) {
-        return html.append(Printable.of(text)
+        return html.append(DIRECTION_CONTROLS
+                .matcher(Printable.of(text))
+                .replaceAll(" ")
                 .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")

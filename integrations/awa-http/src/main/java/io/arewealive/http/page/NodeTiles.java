@@ -1,6 +1,7 @@
 package io.arewealive.http.page;
 
 import io.arewealive.history.Outage;
+import io.arewealive.history.Span;
 import io.arewealive.http.page.Past.NodeAvailability;
 import io.arewealive.node.Lifetime;
 import io.arewealive.status.ClusterStatus;
@@ -72,14 +73,16 @@ record NodeTiles(ClusterStatus status, Past past) {
         String state = node.state().word() + (node.maintenance().isPresent() ? ", maintenance" : "");
         String role = switch (node.role()) {
             case NONE -> "";
-            case LEADER -> "voter, leads the log · ";
+            case LEADER -> "voter, Raft leader · ";
             default -> node.role().word() + " · ";
         };
         return new Element("li", tone.cssClass())
                 .add(new Element("h3").text(node.name() + " ").add(tone.mark(state)))
                 .add(Cards.soft(role + node.address()))
                 .addAll(past.of(node.id()).map(NodeAvailability::bars).orElse(List.of()))
-                .add(outage(node));
+                .add(outage(node))
+                .addAll(past.of(node.id()).flatMap(NodeAvailability::laterGap).map(NodeTiles::gap).stream()
+                        .toList());
     }
 
     private Element outage(NodeStatus node) {
@@ -98,6 +101,10 @@ record NodeTiles(ClusterStatus status, Past past) {
                                         : "")
                                 + reason(outage.reason())))
                 .orElseGet(() -> Cards.soft("No outage recorded"));
+    }
+
+    private static Element gap(Span gap) {
+        return Cards.soft("No data from ").add(Times.at(gap.from())).text(" for " + Times.length(gap.length()));
     }
 
     private static String reason(String reason) {

@@ -16,8 +16,11 @@ final class Overview {
     private Overview() {}
 
     static Element header(ClusterStatus status, Headline headline) {
-        Element about = new Element("p").text("Cluster ").add(new Element("b").text(status.cluster()));
-        headline.since().ifPresent(since -> about.text(" · since ").add(Times.withDistance(since)));
+        Element about = new Element("p");
+        headline.since()
+                .ifPresent(since ->
+                        about.text("Since ").add(Times.withDistance(since)).text(" · "));
+        about.text("Cluster ").add(new Element("b").text(status.cluster()));
         long problems = status.problems().stream()
                 .filter(problem -> problem.severity() != Severity.INFO)
                 .count();
@@ -32,10 +35,8 @@ final class Overview {
                 .add(fact(
                         "Nodes",
                         status.summary().online() + " of " + status.summary().total() + " online"))
-                .add(fact(
-                        "Quorum",
-                        (status.quorum() ? "yes, " : "no, ") + voters + " of "
-                                + status.voters().size() + " voters"))
+                .add(fact("Voters", voters + " of " + status.voters().size() + " online"))
+                .add(fact("Quorum", status.quorum() ? "yes" : "no"))
                 .add(fact("Reported by", status.viewer()));
         return new Element("header", "card " + headline.tone().cssClass())
                 .set("id", "summary")
@@ -65,7 +66,7 @@ final class Overview {
     private static Element problem(Problem problem, ProblemTimes times) {
         Tone tone = Tone.of(problem.severity());
         Element item = new Element("li", "problem " + tone.cssClass())
-                .add(tone.mark(Words.of(problem.severity())))
+                .add(tone.mark(problem.severity() == Severity.INFO ? "notice" : Words.of(problem.severity())))
                 .add(Times.addMessage(new Element("b"), problem.subject() + ": " + problem.message()));
         times.since(problem).ifPresent(since -> item.add(Cards.soft("since ").add(Times.withDistance(since))));
         return problem.remedy().isEmpty()

@@ -2,6 +2,7 @@ package io.arewealive.http.page;
 
 import io.arewealive.event.Event;
 import io.arewealive.history.Outage;
+import io.arewealive.history.Span;
 import io.arewealive.node.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -19,8 +20,13 @@ record Past(List<Event> events, Map<NodeId, NodeAvailability> nodes, Optional<In
 
     static final Past UNKNOWN = new Past(List.of(), Map.of(), Optional.empty());
 
-    /** The availability of one node. The bars are complete and are not changed any more. */
-    record NodeAvailability(List<Element> bars, Optional<Outage> lastOutage) {}
+    /**
+     * The availability of one node.
+     *
+     * @param bars complete elements, which are not changed any more
+     * @param laterGap the last period after the last outage in which nothing was observed, and which may hide another outage
+     */
+    record NodeAvailability(List<Element> bars, Optional<Outage> lastOutage, Optional<Span> laterGap) {}
 
     Optional<NodeAvailability> of(NodeId node) {
         return Optional.ofNullable(nodes.get(node));

@@ -5,6 +5,8 @@ import io.arewealive.event.EventStream;
 import io.arewealive.event.Events;
 import io.arewealive.history.History;
 import io.arewealive.history.NodeHistory;
+import io.arewealive.history.Outage;
+import io.arewealive.history.Span;
 import io.arewealive.history.StoredEvents;
 import io.arewealive.http.page.Past.NodeAvailability;
 import io.arewealive.node.NodeId;
@@ -95,14 +97,30 @@ final class PastReader {
         Map<NodeId, NodeAvailability> byNode = new HashMap<>();
         for (int i = 0; i < days.size(); i++) {
             NodeHistory node = days.get(i);
+            Optional<Outage> lastOutage = node.outages().stream().reduce((earlier, later) -> later);
             byNode.put(
                     node.id(),
                     new NodeAvailability(
                             List.of(
                                     AvailabilityBar.HOURS.render(hours.get(i), now),
                                     AvailabilityBar.DAYS.render(node, now)),
-                            node.outages().stream().reduce((earlier, later) -> later)));
+                            lastOutage,
+                            lastGap(
+                                    node,
+                                    lastOutage
+                                            .map(outage -> outage.span().from())
+                                            .orElse(node.since()),
+                                    now)));
         }
         return byNode;
+    }
+
+    private static Optional<Span> lastGap(NodeHistory node, Instant after, Instant now) {
+        return node.unobserved().stream()
+                .filter(gap -> gap.to().isAfter(after)
+                        && gap.to().isBefore(now)
+                        && !gap.length().isZero()
+                        && gap.from().isAfter(node.since()))
+                .max(Comparator.comparing(Span::to));
     }
 }

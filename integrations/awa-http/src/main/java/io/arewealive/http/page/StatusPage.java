@@ -85,8 +85,8 @@ public final class StatusPage {
                 .addAll(List.of(
                         staleNotice(status),
                         new Element("p").set("id", "spoken").set("role", "status"),
-                        main,
-                        footer()));
+                        navigation(),
+                        main));
         Element title = new Element("title")
                 .text(
                         isStale
@@ -102,7 +102,7 @@ public final class StatusPage {
     }
 
     private static Element staleNotice(ClusterStatus status) {
-        return new Element("p")
+        return new Element("aside")
                 .set("id", "stale")
                 .add(new Element("b").text("Out of date. "))
                 .add(new Element("span").text("No current data"))
@@ -110,13 +110,12 @@ public final class StatusPage {
                         + "; what follows may no longer be true. Open the page of another node.");
     }
 
-    private static Element footer() {
-        return new Element("footer")
-                .text("AWA · read-only · ")
+    private static Element navigation() {
+        return new Element("nav")
+                .add(new Element("span").set("id", "updated"))
                 .add(new Element("a").set("href", "status.json").text("status.json"))
                 .text(" · ")
-                .add(new Element("a").set("href", "metrics").text("metrics"))
-                .add(new Element("span").set("id", "updated"));
+                .add(new Element("a").set("href", "metrics").text("metrics"));
     }
 
     /** Browsers normalize line ends before they compare the hash. */

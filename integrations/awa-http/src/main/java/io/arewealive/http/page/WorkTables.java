@@ -34,16 +34,11 @@ record WorkTables(ClusterStatus status) {
         List<LeadershipStatus> leaderships = status.leaderships().stream()
                 .filter(each -> !each.name().startsWith(PackageStatus.LEADERSHIP_PREFIX))
                 .toList();
-        add(
-                tables,
-                "Leaderships",
-                List.of("Name", "Leader", "Since", "Successor"),
-                leaderships,
-                WorkTables::leadership);
+        add(tables, "Leaderships", List.of("Name", "Leader", "Since", "Standby"), leaderships, WorkTables::leadership);
         add(tables, "Jobs", List.of("Name", "Ran on", "Last run", "Next run"), status.schedules(), this::job);
         add(
                 tables,
-                "Packages",
+                "Failover packages",
                 List.of("Name", "Node", "State", "Since"),
                 status.sections().of(Section.PACKAGES),
                 this::failoverPackage);
@@ -52,13 +47,13 @@ record WorkTables(ClusterStatus status) {
                 "Services",
                 List.of("Name", "Host", "State", "Since"),
                 status.sections().of(Section.SERVICES),
-                this::service);
+                WorkTables::service);
         add(
                 tables,
                 "Checks",
                 List.of("Name", "Node", "Result", "Since"),
                 status.sections().of(Section.CHECKS),
-                this::check);
+                WorkTables::check);
         return tables;
     }
 
@@ -66,7 +61,7 @@ record WorkTables(ClusterStatus status) {
             List<Element> tables, String heading, List<String> columns, List<T> rows, Function<T, Row> row) {
         if (!rows.isEmpty()) {
             tables.add(Cards.table(
-                    heading.toLowerCase(Locale.ROOT),
+                    heading.toLowerCase(Locale.ROOT).replace(' ', '-'),
                     heading,
                     columns,
                     rows.stream().map(row).toList()));
@@ -110,31 +105,54 @@ record WorkTables(ClusterStatus status) {
             case FAILING, FAILED, BLOCKED -> Tone.BAD;
         };
         Element name = name(each.name(), String.join(", ", each.addresses()));
-        return row(name, each.node().orElse("none"), tone, Words.of(each.state()), each.since());
+        return status.quorum()
+                ? new Row(
+                        tone,
+                        List.of(
+                                name,
+                                cell(each.node().orElse("none")),
+                                cell(tone.mark(Words.of(each.state()))),
+                                time(each.since())))
+                : new Row(
+                        Tone.WARN,
+                        List.of(name, cell("unknown"), cell(Tone.WARN.mark("unknown")), time(Optional.empty())));
     }
 
-    private Row service(ServiceStatus each) {
-        return row(
+    private static Row service(ServiceStatus each) {
+        return probed(
                 name(each.name(), each.mode()),
                 each.host(),
                 tone(each.code(), each.cause()),
-                each.code().text(),
-                Optional.of(each.since()));
+                each.code(),
+                each.previous(),
+                each.since(),
+                "running");
     }
 
-    private Row check(CheckStatus each) {
-        String result =
-                each.code() == StateCode.RUNNING ? "passed" : each.code().text();
-        return row(
-                name(each.name(), ""), each.node(), tone(each.code(), each.cause()), result, Optional.of(each.since()));
+    private static Row check(CheckStatus each) {
+        return probed(
+                name(each.name(), ""),
+                each.node(),
+                tone(each.code(), each.cause()),
+                each.code(),
+                each.previous(),
+                each.since(),
+                "passed");
     }
 
-    /** Without a quorum, the replicated states are no longer updated. */
-    private Row row(Element name, String place, Tone tone, String state, Optional<Instant> since) {
-        Element mark = status.quorum()
-                ? cell(tone.mark(state))
-                : cell(Tone.IDLE.mark("unknown")).add(Cards.soft("last known: " + state));
-        return new Row(tone, List.of(name, cell(place), mark, time(since)));
+    private static Row probed(
+            Element name,
+            String place,
+            Tone tone,
+            StateCode code,
+            Optional<StateCode> previous,
+            Instant since,
+            String success) {
+        Function<StateCode, String> word = state -> state == StateCode.RUNNING ? success : state.text();
+        Element state = cell(tone.mark(word.apply(code)));
+        previous.filter(any -> code == StateCode.UNKNOWN)
+                .ifPresent(last -> state.add(Cards.soft("last known: " + word.apply(last))));
+        return new Row(tone, List.of(name, cell(place), state, time(Optional.of(since))));
     }
 
     private static Tone tone(StateCode code, Optional<String> cause) {

@@ -58,7 +58,9 @@ final class HttpPort {
                     protocol,
                     ConnectionLimits.STANDARD,
                     (name, work) -> context.thread(name + "-" + node, work));
-            LOG.info("node={} status page at {}://{}/", node, isLocal ? "http" : "https", Node.address(bind, port));
+            String host =
+                    WILDCARDS.contains(bind) ? context.setting("awa.node.host").orElse("localhost") : bind;
+            LOG.info("node={} status page at {}://{}/", node, isLocal ? "http" : "https", Node.address(host, port));
             return server;
         } catch (IOException e) {
             throw failure(e);

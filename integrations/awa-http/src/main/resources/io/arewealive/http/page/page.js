@@ -35,17 +35,21 @@ function length(millis) {
 
 const timeOfDay = new Intl.DateTimeFormat('en-GB', {timeStyle: 'medium'});
 const dayAndTime = new Intl.DateTimeFormat('en-GB', {day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit'});
+const fullTime = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeStyle: 'long'});
+
+function format(time, now) {
+  if (time.toDateString() === now.toDateString()) return timeOfDay.format(time);
+  return (time.getFullYear() === now.getFullYear() ? dayAndTime : fullTime).format(time);
+}
 
 function showTimes() {
-  const now = serverTime + age();
-  const today = new Date(now).toDateString();
+  const now = new Date(serverTime + age());
   for (const element of main.querySelectorAll('time')) {
     if (element.closest('details:not([open])')) continue;
     const time = new Date(element.dateTime);
     const distance = time > now ? `in ${length(time - now)}` : `${length(now - time)} ago`;
     element.title ||= element.textContent;
-    setText(element, (time.toDateString() === today ? timeOfDay : dayAndTime).format(time)
-        + (element.className === 'far' ? ` (${distance.replaceAll(' ', '\xa0')})` : ''));
+    setText(element, format(time, now) + (element.className === 'far' ? ` (${distance.replaceAll(' ', '\xa0')})` : ''));
   }
 }
 
@@ -55,7 +59,7 @@ function show() {
   document.title = isStale ? `? ${document.body.dataset.cluster}: out of date` : title;
   setText(byId('stale').querySelector('span'), `No data for ${length(age())}`);
   setText(byId('spoken'), isStale ? 'This page is out of date' : main.querySelector('h1').textContent);
-  setText(byId('updated'), ` · as of ${timeOfDay.format(serverTime)}, times in ${timeOfDay.resolvedOptions().timeZone}`);
+  setText(byId('updated'), `As of ${fullTime.format(serverTime)} · `);
   showTimes();
 }
 

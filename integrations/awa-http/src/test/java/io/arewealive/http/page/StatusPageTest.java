@@ -5,14 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.event.EventType;
+import io.arewealive.heartbeat.StateCode;
 import io.arewealive.http.ExampleClusters;
 import io.arewealive.http.FakeCluster;
+import io.arewealive.proof.Examples;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.LocalState.Phase;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +86,9 @@ class StatusPageTest {
         assertContains(
                 text,
                 "service shop: certificate ends soon: in 13 days since 2026-11-20 11:49:10 UTC What to do: renew");
+        assertContains(
+                text,
+                "Nodes " + (size == 3 ? 2 : size - 2) + " of " + size + " online Voters 2 of 3 online Quorum yes");
         assertContains(text, "Offline since 2026-11-20 11:50:00 UTC : cable");
         assertContains(text, "Last outage 2026-11-19 21:14:05 UTC , for 7 min: process ended");
         assertContains(text, "nightly-report 0 2 * * * UTC db-1 done 2026-11-20 02:00:00 UTC 2026-11-21 02:00:00 UTC");
@@ -90,8 +99,23 @@ class StatusPageTest {
     void showsReplicatedStatesAsUnknownWithoutQuorum() {
         FakeCluster cluster = ExampleClusters.withOutage(3);
         cluster.setQuorum(false);
+        cluster.set(Section.SERVICES, List.of(Examples.shop(StateCode.UNKNOWN, "there is no quorum")));
 
-        assertContains(visibleText(cluster), "web 10.0.0.50/32 db-2 unknown last known: running");
+        assertContains(visibleText(cluster), "web 10.0.0.50/32 unknown unknown");
+        assertContains(visibleText(cluster), "shop nginx 10.0.0.47 unknown last known: running");
+    }
+
+    @Test
+    void saysThatAnUnobservedPeriodMayHideALaterOutage() {
+        var cluster = new FakeCluster(1).advance(Duration.ofHours(1)).outage("db-1", Duration.ofMinutes(5), "left");
+        String from = cluster.advance(Duration.ofMinutes(5)).now().toString();
+        String to = cluster.advance(Duration.ofMinutes(3)).now().toString();
+        cluster.record(EventType.QUORUM, Severity.INFO, "", Map.of("from", from, "to", to))
+                .advance(Duration.ofMinutes(1));
+
+        assertContains(visibleText(cluster), "for 5 min: left No data from 2026-08-20 09:10:00 UTC for 3 min");
+        assertFalse(
+                visibleText(cluster.outage("db-1", Duration.ofMinutes(1), "")).contains("No data from"));
     }
 
     @Test
