@@ -51,6 +51,7 @@ class TieBreakerFaultsIT {
     private void injectFaults(TieBreakerPlaces place, List<Fault> possible) throws Exception {
         try (place;
                 Service service = Service.start(home, 2, place.settings().toArray(String[]::new))) {
+            System.out.println("seed " + seed + ", logs in " + home);
             place.backUp();
             for (int i = 1; i <= FAULTS; i++) {
                 Fault fault = possible.get(random.nextInt(possible.size()));
