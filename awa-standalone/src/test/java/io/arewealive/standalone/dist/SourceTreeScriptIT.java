@@ -73,6 +73,20 @@ class SourceTreeScriptIT {
     }
 
     @Test
+    void rebuildsAfterChangeOfStatusPage() throws IOException {
+        Path style = Files.createDirectories(tree.resolve("integrations/awa-http/src/main"))
+                .resolve("page.css");
+        Files.writeString(style, "");
+        age();
+        awa();
+
+        touch(style);
+        awa();
+
+        assertEquals(2, builds());
+    }
+
+    @Test
     void doesNotRebuildAfterChangeOfTest() throws IOException {
         Path test = Files.createDirectories(tree.resolve("awa-core/src/test")).resolve("ATest.java");
         Files.writeString(test, "class ATest {}");

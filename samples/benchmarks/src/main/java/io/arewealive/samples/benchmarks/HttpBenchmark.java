@@ -35,7 +35,7 @@ final class HttpBenchmark {
             try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
                 int port = LoopbackPorts.free();
                 cluster.first().setEnvironment("AWA_HTTP_PORT", Integer.toString(port));
-                cluster.start();
+                cluster.start("--first");
                 measureDelay(cluster, url(port, "/ready"), profile);
                 for (int i = cluster.servers().size(); i < NODES; i++) {
                     cluster.first().remote().nodes().add("node-" + i, "127.1.0.1", 7800);
