@@ -51,7 +51,7 @@ class ServiceLinksTest {
 
         assertEquals(alone.settings(), withServices.settings());
         assertEquals(
-                List.of("AWA_JMX_PORT", "AWA_NODE_PORT", "AWA_SNMP_PORT"),
+                List.of("AWA_HTTP_PORT", "AWA_JMX_PORT", "AWA_NODE_PORT", "AWA_SNMP_PORT"),
                 withServices.warnings().stream()
                         .map(problem -> problem.key())
                         .filter(key -> !key.matches(
