@@ -127,7 +127,7 @@ class RecordedInterfaceTest {
     @Test
     void keepsConstantsOfCore() throws Exception {
         var present = new TreeSet<String>();
-        for (Class<?> type : classes(Catalogue.class, Main.class, Server.class)) {
+        for (Class<?> type : classes(Awa.class, Catalogue.class, Main.class, Server.class)) {
             if (type.isEnum()) {
                 List<String> constants = Arrays.stream(type.getEnumConstants())
                         .map(each -> ((Enum<?>) each).name())
