@@ -83,6 +83,8 @@ class PlacedPackagesIT {
 
             cluster.cuts.heal();
             awaiting().until(() -> nodes(a).size() == 2 && nodes(a).get("db").equals("c"));
+            // c waits for the handover only if it has a quorum and sees another node online.
+            awaiting().until(() -> c.status().synced() && c.status().summary().online() == 3);
             c.close();
             cluster.nodes.remove("c");
             assertEquals(
