@@ -42,4 +42,23 @@ public record PlacementHistory(
                 .filter(stay -> stay.place() == PlacementPeriod.Place.NOWHERE)
                 .count();
     }
+
+    /** Derives the availability from the periods. Those in which it was stopped on purpose do not count. */
+    static PlacementHistory of(
+            String kind, String name, Span whole, List<Span> unknown, List<PlacementPeriod> periods) {
+        var availability = Availability.of(
+                whole,
+                unknown,
+                spans(periods, PlacementPeriod.Place.STOPPED),
+                spans(periods, PlacementPeriod.Place.NOWHERE));
+        return new PlacementHistory(
+                kind, name, whole.from(), availability.percent(), availability.down(), availability.unknown(), periods);
+    }
+
+    private static List<Span> spans(List<PlacementPeriod> periods, PlacementPeriod.Place place) {
+        return periods.stream()
+                .filter(period -> period.place() == place)
+                .map(PlacementPeriod::span)
+                .toList();
+    }
 }

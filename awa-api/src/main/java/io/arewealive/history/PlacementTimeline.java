@@ -45,23 +45,8 @@ final class PlacementTimeline {
         }
         end();
         Instant since = periods.isEmpty() ? window.to() : periods.get(0).span().from();
-        var whole = new Span(since, window.to());
-        var availability = Availability.of(whole, unwatched, spans(Place.STOPPED), spans(Place.NOWHERE));
-        return new PlacementHistory(
-                placement.kind(),
-                placement.name(),
-                since,
-                availability.percent(),
-                availability.down(),
-                availability.unknown(),
-                periods);
-    }
-
-    private List<Span> spans(Place place) {
-        return periods.stream()
-                .filter(stay -> stay.place() == place)
-                .map(PlacementPeriod::span)
-                .toList();
+        return PlacementHistory.of(
+                placement.kind(), placement.name(), new Span(since, window.to()), unwatched, periods);
     }
 
     /** Handles an election: another node holds it, or the same node was elected again. */

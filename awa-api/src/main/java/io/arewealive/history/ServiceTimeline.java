@@ -56,23 +56,7 @@ final class ServiceTimeline {
         end(window.to(), false, before.getOrDefault(CODE, target.code().code()), before);
         List<Span> notKnown = new ArrayList<>(unwatched);
         notKnown.addAll(unknownPeriods);
-        var availability =
-                Availability.of(new Span(begin, window.to()), notKnown, spans(Place.STOPPED), spans(Place.NOWHERE));
-        return new PlacementHistory(
-                target.kind(),
-                target.name(),
-                begin,
-                availability.percent(),
-                availability.down(),
-                availability.unknown(),
-                periods);
-    }
-
-    private List<Span> spans(Place place) {
-        return periods.stream()
-                .filter(stay -> stay.place() == place)
-                .map(PlacementPeriod::span)
-                .toList();
+        return PlacementHistory.of(target.kind(), target.name(), new Span(begin, window.to()), notKnown, periods);
     }
 
     /** Adds the period that ends here. A period with a cause that raises no alert counts as stopped on purpose. */
