@@ -34,11 +34,6 @@ public record PackageStatus(
     /** The name of a package follows this prefix in the name of the leadership that its node holds. */
     public static final String LEADERSHIP_PREFIX = "package.";
 
-    /** Returns whether the package runs, at least in part. */
-    public boolean isRunning() {
-        return state == PackageState.RUNNING || state == PackageState.DEGRADED;
-    }
-
     /** The state of a package. */
     public enum PackageState {
         /** Should run, but no node has taken it. */
@@ -58,7 +53,12 @@ public record PackageStatus(
         /** Has failed and is stopped; another node is to take over. */
         FAILED,
         /** Cannot be stopped; no other node takes over until an operator has intervened. */
-        BLOCKED
+        BLOCKED;
+
+        /** Returns whether a package in this state runs, at least in part. */
+        public boolean isRunning() {
+            return this == RUNNING || this == DEGRADED;
+        }
     }
 
     /** The columns of this record. */

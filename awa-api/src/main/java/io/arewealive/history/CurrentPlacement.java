@@ -1,5 +1,6 @@
 package io.arewealive.history;
 
+import io.arewealive.failover.PackageStatus;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,6 @@ public record CurrentPlacement(boolean isPackage, String name, Optional<String> 
 
     /** Returns the name of the corresponding leadership. */
     String leadership() {
-        return isPackage ? "package." + name : name;
+        return isPackage ? PackageStatus.LEADERSHIP_PREFIX + name : name;
     }
 }

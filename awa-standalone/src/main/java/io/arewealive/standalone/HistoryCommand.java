@@ -116,6 +116,9 @@ final class HistoryCommand extends ServerCommand {
 
     private static CurrentPlacement placement(PackageStatus each) {
         return new CurrentPlacement(
-                true, each.name(), each.node().filter(node -> each.isRunning()), each.state() == PackageState.HALTED);
+                true,
+                each.name(),
+                each.node().filter(node -> each.state().isRunning()),
+                each.state() == PackageState.HALTED);
     }
 }

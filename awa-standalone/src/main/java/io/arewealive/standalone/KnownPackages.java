@@ -103,8 +103,7 @@ final class KnownPackages {
         Duration timeout = definition.stop().plus(definition.start()).plus(EXTRA_TIME);
         long begin = System.nanoTime();
         PackageStatus now = existing(server, name);
-        while (!(now.node().filter(node::equals).isPresent()
-                && (now.state() == PackageState.RUNNING || now.state() == PackageState.DEGRADED))) {
+        while (!(now.node().filter(node::equals).isPresent() && now.state().isRunning())) {
             if (System.nanoTime() - begin > timeout.toNanos()) {
                 throw new CommandFailed(
                         Exit.FAILED,

@@ -99,7 +99,7 @@ record Probes(Awa awa) {
         ClusterStatus status = awa.status();
         boolean runsHere = status.sections().of(Section.PACKAGES).stream()
                         .anyMatch(each -> each.name().equals(name)
-                                && each.isRunning()
+                                && each.state().isRunning()
                                 && each.node().equals(Optional.of(status.viewer())))
                 && awa.failover().isLeader(PackageStatus.LEADERSHIP_PREFIX + name);
         return runsHere ? yes("running") : no("not running on this node");

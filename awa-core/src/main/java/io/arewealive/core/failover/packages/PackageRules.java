@@ -7,7 +7,6 @@ import io.arewealive.maintenance.MaintenanceWindow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -100,7 +99,7 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
     private boolean runs(String name) {
         return Optional.ofNullable(packages.packages().get(name))
                 .map(PackageStatus::state)
-                .filter(Set.of(PackageState.RUNNING, PackageState.DEGRADED)::contains)
+                .filter(PackageState::isRunning)
                 .isPresent();
     }
 

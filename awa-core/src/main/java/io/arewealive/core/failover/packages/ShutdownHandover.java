@@ -6,7 +6,6 @@ import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -91,7 +90,7 @@ final class ShutdownHandover {
         boolean runs = Optional.ofNullable(now.packages().get(name))
                 .filter(each -> each.node().filter(node::equals).isEmpty())
                 .map(PackageStatus::state)
-                .filter(Set.of(PackageState.RUNNING, PackageState.DEGRADED)::contains)
+                .filter(PackageState::isRunning)
                 .isPresent();
         return !runs && now.status().quorum() && now.desired(name).desired().run() && now.hasSuccessor(name);
     }

@@ -56,7 +56,7 @@ final class WorkMetrics {
                 each -> out.sample(1, NAME, each.name(), NODE, each.node().orElse(""), STATE, Words.of(each.state())));
         if (status.quorum()) {
             out.gauge("awa_package_running", "1 if a package runs, at least in part; missing without a quorum.");
-            packages.forEach(each -> out.sample(each.isRunning(), NAME, each.name()));
+            packages.forEach(each -> out.sample(each.state().isRunning(), NAME, each.name()));
         }
     }
 
