@@ -26,6 +26,9 @@ class TieBreakerFaultsIT {
     private final Random random = new Random(seed);
     private final Map<String, Integer> counts = new TreeMap<>();
 
+    /** Whether the instances may not have noticed a restore yet. Neither may continue alone with an outdated record. */
+    private boolean mayBeOutdated;
+
     @TempDir
     private Path home;
 
@@ -78,6 +81,7 @@ class TieBreakerFaultsIT {
             case RESTORED -> {
                 service.awaitTieBreakerRecord();
                 place.restore();
+                mayBeOutdated = true;
             }
         }
         pause(1_000);
@@ -92,12 +96,13 @@ class TieBreakerFaultsIT {
         boolean isRepairedFirst = random.nextBoolean();
         if (isRepairedFirst) {
             repair(place, fault);
-            if (kind < 2 && fault != Fault.RESTORED) {
+            if (kind < 2 && !mayBeOutdated) {
                 service.awaitLeader(); // the other instance can take over the record now
             }
         }
         if (kind == 0) {
             service.start(victim);
+            mayBeOutdated = false; // both instances read the record before they report redundancy again
         } else if (kind == 1) {
             service.signal(victim, "CONT");
         }
