@@ -96,7 +96,10 @@ class BackupIT {
                     .atMost(Box.LONGEST)
                     .until(() -> first.status().getJsonNumber("version").longValue() > version);
             assertTrue(first.awa("config", "show").out().contains("awa.voters.max=5"));
-            assertTrue(first.awa("events").out().contains("a new cluster begins with a backup of cluster awa"));
+            await("the database, which opens after the start, has the event")
+                    .atMost(Box.LONGEST)
+                    .until(() ->
+                            first.awa("events").out().contains("a new cluster begins with a backup of cluster awa"));
             String reserved = first.awa("node", "show", "db-2").out();
 
             second.start("--join", first.address()).awaitServing();
