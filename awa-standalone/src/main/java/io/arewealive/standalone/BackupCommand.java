@@ -7,6 +7,7 @@ import io.arewealive.jmx.Server;
 import io.arewealive.log.BackupOutcome;
 import io.arewealive.log.Log;
 import io.arewealive.show.FailureText;
+import io.arewealive.standalone.backup.BackupDownload;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.PrivateTextFile;
 import jakarta.json.Json;
@@ -28,7 +29,6 @@ import picocli.CommandLine.Parameters;
         })
 final class BackupCommand extends ServerCommand {
 
-    private static final int CHUNK_BYTES = 512 << 10;
     private static final int NO_QUORUM = 106;
     private static final int NOT_NOW = 107;
 
@@ -102,12 +102,7 @@ final class BackupCommand extends ServerCommand {
             throw new CommandFailed(
                     Exit.FAILED, "the backup has " + ready.bytes() + " bytes, which is too large for" + " one file");
         }
-        byte[] all = new byte[(int) ready.bytes()];
-        for (int done = 0; done < all.length; ) {
-            byte[] part = log.backupPart(ready.id(), done, CHUNK_BYTES);
-            System.arraycopy(part, 0, all, done, part.length);
-            done += part.length;
-        }
+        byte[] all = BackupDownload.fetch(log, ready);
         try {
             BackupFile.read(all);
             return all;

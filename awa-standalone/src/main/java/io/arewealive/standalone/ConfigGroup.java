@@ -12,6 +12,7 @@ import io.arewealive.core.settings.Catalogue;
 import io.arewealive.core.settings.ConfigLoader;
 import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.core.settings.KeySpec;
+import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.control.NoServerException;
 import io.arewealive.standalone.text.JsonText;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Spec;
 final class ConfigGroup extends Group {
 
     private static final String KEYSTORE = "awa.security.keystore";
+    private static final int MAX_VALUE_BYTES = 8_192;
 
     private final Shell shell;
 
@@ -171,7 +173,10 @@ final class ConfigGroup extends Group {
         @Parameters(index = "0", paramLabel = "KEY", description = "A cluster-wide setting.")
         private String key = "";
 
-        @Parameters(index = "1", paramLabel = "VALUE", description = "The new value.")
+        @Parameters(
+                index = "1",
+                paramLabel = "VALUE",
+                description = "The new value; - reads it from stdin, which is required for passwords.")
         private String value = "";
 
         SetCommand(Shell shell) {
@@ -181,6 +186,22 @@ final class ConfigGroup extends Group {
         @Override
         Outcome edit(Server server, CommandId id, Duration timeout) {
             return server.settings().set(id, key, value, timeout);
+        }
+
+        @Override
+        void check() {
+            if (value.equals("-")) {
+                value = TextFile.read(shell(), value, MAX_VALUE_BYTES, "the value")
+                        .replaceFirst("\\R\\z", "");
+            } else if (!value.isEmpty()
+                    && SharedSettings.isShared(key)
+                    && Catalogue.find(key).filter(KeySpec::secret).isPresent()) {
+                throw new CommandFailed(
+                        Exit.USAGE,
+                        key
+                                + " is secret, and every user of this machine can read a command line; pass it on stdin: awa config set "
+                                + key + " - <FILE");
+            }
         }
     }
 
@@ -212,7 +233,9 @@ final class ConfigGroup extends Group {
             shell.print(key.name());
             shell.print("    " + key.description());
             shell.print("    " + key.type().rule() + "; default: " + key.defaultNote()
-                    + (key.clusterWide() ? "; the same on all nodes" : "") + (key.secret() ? "; secret" : ""));
+                    + (key.clusterWide() ? "; the same on all nodes" : "")
+                    + (SharedSettings.isShared(key.name()) ? "; can be set for all nodes" : "")
+                    + (key.secret() ? "; secret" : ""));
         }
 
         private static JsonObject rule(KeySpec<?> key) {

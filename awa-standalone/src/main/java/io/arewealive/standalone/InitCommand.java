@@ -2,12 +2,18 @@ package io.arewealive.standalone;
 
 import io.arewealive.core.security.Init;
 import io.arewealive.core.security.InitRequest;
+import io.arewealive.jmx.Server;
+import io.arewealive.standalone.system.FirstStartMarker;
+import io.arewealive.standalone.system.Installation;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Creates the keys of a cluster and the settings of this server. */
@@ -19,14 +25,18 @@ import picocli.CommandLine.Option;
             "Writes node.properties (for this server), and cluster.properties, cluster.p12 and their password"
                     + " files (for the cluster, valid for ten years). Existing files are kept. A server that is"
                     + " started in that directory, or with --config node.properties, uses them; so does every"
-                    + " server if they are in /etc/awa. Not needed on loopback."
+                    + " server if they are in /etc/awa. Not needed on loopback.",
+            "",
+            "If AWA is installed as a package, this also starts the service, and prints the command for the other servers."
         })
 final class InitCommand implements Callable<Integer> {
 
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
     private final Shell shell;
 
-    @Option(names = "--dir", paramLabel = "D", description = "Directory for the files (default: .).")
-    private Path directory = Path.of("");
+    @Mixin
+    private NewServerOptions server = new NewServerOptions();
 
     @Option(
             names = "--from",
@@ -42,21 +52,6 @@ final class InitCommand implements Callable<Integer> {
     @Option(names = "--cluster", paramLabel = "C", description = "Name of a new cluster (default: awa).")
     private @Nullable String cluster;
 
-    @Option(names = "--name", paramLabel = "N", description = "Name of this node (default: the host name).")
-    private @Nullable String name;
-
-    @Option(
-            names = "--host",
-            paramLabel = "H",
-            description = "Address at which other nodes reach this node (default: an address of this machine).")
-    private @Nullable String host;
-
-    @Option(
-            names = "--port",
-            paramLabel = "P",
-            description = "Port at which other nodes reach this node" + " (default: 7800, or the next free one).")
-    private @Nullable String port;
-
     @Option(
             names = "--join",
             paramLabel = "HOST:PORT",
@@ -69,22 +64,38 @@ final class InitCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        shell.print(Init.run(new InitRequest(
-                resolve(directory),
-                Optional.ofNullable(from).map(this::resolve),
+    public Integer call() throws InterruptedException {
+        InitRequest request = server.request(
+                shell,
+                Optional.ofNullable(from).map(path -> NewServerOptions.resolve(shell, path)),
                 renew,
                 Optional.ofNullable(cluster),
-                Optional.ofNullable(name),
-                Optional.ofNullable(host),
-                Optional.ofNullable(port),
-                join.isEmpty() ? Optional.empty() : Optional.of(String.join(",", join)))));
+                join.isEmpty() ? Optional.empty() : Optional.of(String.join(",", join)));
+        boolean isNewCluster = from == null && join.isEmpty() && !renew && !Init.hasCluster(request.directory());
+        shell.print(Init.run(request, server.settings(shell)));
+        if (isNewCluster) {
+            startCluster();
+        } else if (!join.isEmpty()) {
+            server.start(shell, "");
+        }
         return Exit.DONE;
     }
 
-    private Path resolve(Path path) {
-        Path home = shell.sources().get().workingDirectory();
-        Path whole = home.resolve(path).normalize();
-        return whole.startsWith(home) ? home.relativize(whole) : whole;
+    private void startCluster() throws InterruptedException {
+        if (server.isPackagedServer(shell)) {
+            try {
+                new FirstStartMarker(Installation.DATA).create();
+            } catch (IOException e) {
+                throw new CommandFailed(
+                        Exit.FAILED, "cannot write into " + Installation.DATA + " (" + e + "); reinstall the package");
+            }
+        }
+        if (server.start(shell, " --first")) {
+            try (Server started = shell.servers().of(Installation.DATA, TIMEOUT)) {
+                JoinTokenGroup.printNew(shell, started);
+            }
+        } else {
+            shell.print("then, to add other servers: awa join-token create");
+        }
     }
 }

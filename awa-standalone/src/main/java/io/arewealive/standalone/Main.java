@@ -93,6 +93,8 @@ public final class Main implements Callable<Integer> {
     private static Map<String, Supplier<Object>> subcommands(Shell shell, StopTrigger stop) {
         Map<String, Supplier<Object>> subcommands = new LinkedHashMap<>();
         subcommands.put("init", () -> new InitCommand(shell));
+        subcommands.put("join", () -> new JoinCommand(shell));
+        subcommands.put("join-token", () -> Group.line(new JoinTokenGroup(shell)));
         subcommands.put(SERVER, () -> new RunServerCommand(shell, stop));
         subcommands.put(STATUS, () -> new StatusCommand(shell));
         subcommands.put("node", () -> Group.line(new NodeGroup(shell)));
@@ -117,6 +119,7 @@ public final class Main implements Callable<Integer> {
         subcommands.put("log", () -> Group.line(new LogGroup(shell)));
         subcommands.put("exec", () -> Group.line(new ExecGroup(shell)));
         subcommands.put("config", () -> Group.line(new ConfigGroup(shell)));
+        subcommands.put("keys", () -> Group.line(new KeysGroup(shell)));
         subcommands.put("doctor", () -> new DoctorCommand(shell));
         subcommands.put("bundle", () -> new BundleCommand(shell));
         subcommands.put("mib", () -> new MibCommand(shell));
@@ -126,6 +129,7 @@ public final class Main implements Callable<Integer> {
         subcommands.put("recover", () -> new RecoverCommand(shell));
         subcommands.put("demo", () -> new DemoCommand(shell));
         subcommands.put("generate-completion", GenerateCompletion::new);
+        subcommands.put("generate-man-pages", ManPagesCommand::new);
         subcommands.put("help", HelpCommand::new);
         return subcommands;
     }
@@ -136,7 +140,7 @@ public final class Main implements Callable<Integer> {
      */
     private static Map<String, Supplier<Object>> selectCommands(
             Map<String, Supplier<Object>> subcommands, String... arguments) {
-        Set<String> needAll = Set.of("help", "generate-completion");
+        Set<String> needAll = Set.of("help", "generate-completion", "generate-man-pages");
         if (arguments.length > 0 && subcommands.containsKey(arguments[0]) && !needAll.contains(arguments[0])) {
             subcommands.keySet().retainAll(Set.of(arguments[0]));
         }

@@ -1,6 +1,7 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.node.ForcedRecovery;
+import io.arewealive.standalone.system.Installation;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -55,8 +56,8 @@ final class RecoverCommand implements Callable<Integer> {
                     survivor.name() + " continues alone in epoch " + (survivor.epoch() + 1) + ", with version "
                             + survivor.version() + " of the table",
                     "its previous log is kept in " + former + "; it is no longer used",
-                    "next: start this server with awa server as before, then the others one by one; they"
-                            + " copy all data from it"));
+                    "next: start this server as before (" + Installation.startCommand(directory)
+                            + "), then the others one by one; they" + " copy all data from it"));
             return Exit.DONE;
         }
     }
@@ -70,7 +71,7 @@ final class RecoverCommand implements Callable<Integer> {
                             + (there.size() == 1 ? "" : "s") + " of the node table, and together with "
                             + survivor.name()
                             + " they are a majority. Nothing was changed. Start " + survivor.name()
-                            + " with awa server; to give up those nodes anyway, stop them first");
+                            + " again; to give up those nodes anyway, stop them first");
         }
     }
 

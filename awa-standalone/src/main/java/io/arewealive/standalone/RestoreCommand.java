@@ -6,17 +6,21 @@ import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ConfigLoader;
 import io.arewealive.core.storage.log.BackupFile;
 import io.arewealive.core.storage.log.BadBackupException;
+import io.arewealive.standalone.backup.BackupDirectory;
+import io.arewealive.standalone.system.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,8 +39,16 @@ final class RestoreCommand implements Callable<Integer> {
 
     private final Shell shell;
 
-    @Parameters(paramLabel = "FILE", description = "Backup file created by awa backup.")
-    private Path file = Path.of("");
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description = "Backup file; with --verify, the default is the newest scheduled backup.")
+    private @Nullable Path given;
+
+    @Option(
+            names = "--verify",
+            description = "Only prove that the backup can be restored, in a temporary directory. The server may run.")
+    private boolean verify;
 
     @Option(
             names = "--data",
@@ -58,20 +70,75 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        if (verify) {
+            verify(given == null ? newestScheduled() : given);
+        } else if (given != null) {
+            restore(given);
+        } else {
+            throw new CommandFailed(Exit.USAGE, "specify the backup file: awa restore FILE");
+        }
+        return Exit.DONE;
+    }
+
+    private Path newestScheduled() {
+        var plan = new LauncherPlan(config == null ? Map.of() : Map.of("awa.config", config.toString()));
+        Path directory = ConfigLoader.find(plan, shell.sources().get(), "awa.backup.directory")
+                .map(shell.sources().get().workingDirectory()::resolve)
+                .orElseThrow(() ->
+                        new CommandFailed(Exit.USAGE, "awa.backup.directory is not set here; specify the backup file"));
+        try {
+            return new BackupDirectory(directory)
+                    .list().stream()
+                            .reduce((older, newer) -> newer)
+                            .orElseThrow(() -> new CommandFailed(
+                                    Exit.BAD_INPUT,
+                                    directory + " contains no scheduled backup; see why with: awa status"))
+                            .file();
+        } catch (IOException e) {
+            throw new CommandFailed(
+                    Exit.BAD_INPUT,
+                    "cannot list " + directory + " (" + e + "); run this command as root or as the user of the server");
+        }
+    }
+
+    private void verify(Path file) throws IOException {
+        Restoration restoration = read(file);
+        String content = describe(restoration);
+        Path temporary = Files.createTempDirectory("awa-verify-");
+        try {
+            restoration.verify(temporary, Instant.now());
+        } catch (BadBackupException e) {
+            throw new CommandFailed(Exit.BAD_INPUT, file + " cannot be restored: " + e.getMessage());
+        } finally {
+            try (Stream<Path> files = Files.walk(temporary)) {
+                for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(each);
+                }
+            }
+        }
+        shell.print(file + " can be restored: " + content);
+    }
+
+    private static String describe(Restoration restoration) {
+        BackupFile backup = restoration.backup();
+        return "created " + backup.time() + " by cluster " + backup.cluster() + " at index " + backup.index() + ": "
+                + restoration.nodes() + " nodes, " + restoration.keys() + " keys";
+    }
+
+    private void restore(Path file) {
         Path directory = new DataDirectoryFinder(shell.sources(), config).findNew(data, shell.servers());
-        Restoration restoration = read();
+        Restoration restoration = read(file);
         BackupFile backup = restoration.backup();
         AwaConfig settings = settings(directory);
-        requireSameCluster(backup, settings);
+        requireSameCluster(file, backup, settings);
         String own = settings.identity().name();
         UUID cluster = restoration.into(directory, own, Instant.now());
         List<String> said = new ArrayList<>(List.of(
-                "restored " + file + ", created " + backup.time() + " by cluster " + backup.cluster() + " at index "
-                        + backup.index() + ": " + restoration.nodes() + " nodes, " + restoration.keys() + " keys",
+                "restored " + file + ", " + describe(restoration),
                 "it is a new cluster (" + cluster + ") with " + own + " as its only voter, in " + directory,
                 "next: stop all running servers of the previous cluster; then start this one as " + own
-                        + " with awa server --data " + directory
+                        + " with " + Installation.startCommand(directory)
                         + ", and the others with their own empty data directories and --join"));
         if (Ownership.belongsToRoot(directory)) {
             said.add("the data directory belongs to root: if the server runs as another user, change the owner"
@@ -79,10 +146,9 @@ final class RestoreCommand implements Callable<Integer> {
                     + directory);
         }
         shell.print(said);
-        return Exit.DONE;
     }
 
-    private Restoration read() {
+    private Restoration read(Path file) {
         Path source = shell.sources().get().workingDirectory().resolve(file);
         try {
             if (Files.size(source) > BackupFile.MAX_BYTES) {
@@ -110,7 +176,7 @@ final class RestoreCommand implements Callable<Integer> {
         return ConfigLoader.load(new LauncherPlan(options), shell.sources().get());
     }
 
-    private void requireSameCluster(BackupFile backup, AwaConfig settings) {
+    private void requireSameCluster(Path file, BackupFile backup, AwaConfig settings) {
         String own = settings.identity().cluster();
         if (!own.equals(backup.cluster())) {
             throw new CommandFailed(

@@ -10,6 +10,8 @@ import io.arewealive.core.node.Wording;
 import io.arewealive.node.Lifetime;
 import io.arewealive.standalone.logging.ServerErr;
 import io.arewealive.standalone.logging.StderrLog;
+import io.arewealive.standalone.system.FirstStartMarker;
+import io.arewealive.standalone.system.SystemdNotifier;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,7 +111,11 @@ final class RunServerCommand implements Callable<Integer> {
         }
         try (var stderr = ServerErr.begin(shell.err())) {
             Awa awa = start();
-            return new RunningServer(stderr, awa).runUntil(stop);
+            return new RunningServer(
+                            stderr,
+                            awa,
+                            new SystemdNotifier(shell.sources().get().environment()))
+                    .runUntil(stop);
         }
     }
 
@@ -139,7 +145,9 @@ final class RunServerCommand implements Callable<Integer> {
             if (e.reason() != Reason.NO_START_GIVEN) {
                 throw e;
             }
-            return builder(Optional.of(askForStart(e))).start();
+            boolean isMarked = new FirstStartMarker(Path.of(dataDirectory())).exists();
+            return builder(Optional.of(isMarked ? new StartDecision(Optional.empty()) : askForStart(e)))
+                    .start();
         }
     }
 

@@ -10,6 +10,9 @@ import io.arewealive.jmx.bean.Beans;
 import io.arewealive.standalone.control.ControlServer;
 import io.arewealive.standalone.logging.ServerErr;
 import io.arewealive.standalone.logging.StderrLog;
+import io.arewealive.standalone.system.FirstStartMarker;
+import io.arewealive.standalone.system.SystemdNotifier;
+import io.arewealive.status.LocalState;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -32,15 +35,20 @@ final class RunningServer {
     /** How long to wait for a first node, which checks for an existing cluster before it bootstraps a new one. */
     private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(3);
 
-    /** How often a server that runs as root transfers its new files to the owner of the data directory. */
-    private static final Duration OWNERSHIP_INTERVAL = Duration.ofSeconds(10);
+    /** How long systemd waits for the server to catch up. It is then ready without a quorum, too, so that the boot continues. */
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How often {@link #maintain} runs; well below {@code WatchdogSec} of the unit. */
+    private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(10);
 
     private final ServerErr stderr;
     private final Awa awa;
+    private final SystemdNotifier systemd;
     private final Map<String, String> settings;
     private final Threads threads;
 
-    RunningServer(ServerErr stderr, Awa awa) {
+    RunningServer(ServerErr stderr, Awa awa, SystemdNotifier systemd) {
+        this.systemd = systemd;
         this.stderr = stderr;
         this.awa = awa;
         this.settings = awa.settings().effective().stream().collect(Collectors.toMap(Setting::key, Setting::value));
@@ -62,8 +70,9 @@ final class RunningServer {
             awaitJoined(stop);
             if (awa.refusal().isEmpty()) {
                 stderr.say("awa: " + announcement());
+                systemd.ready();
             }
-            stop.await(OWNERSHIP_INTERVAL, this::transferToOwner);
+            stop.await(MAINTENANCE_INTERVAL, this::maintain);
             if (awa.refusal().isPresent()) {
                 stderr.say("awa: node " + setting("awa.node.name") + " ends, the cluster refuses it: "
                         + awa.refusal().get());
@@ -80,6 +89,21 @@ final class RunningServer {
             threads.close();
             stderr.close();
             stop.done(); // immediately: a thread that still writes to stderr may block forever
+        }
+    }
+
+    private void maintain() {
+        transferToOwner();
+        LocalState state = awa.localState();
+        if (state.isAlive()) {
+            systemd.alive();
+        }
+        if (state.phase() == LocalState.Phase.RUNNING && state.dataDirectory().isPresent()) {
+            try {
+                new FirstStartMarker(state.dataDirectory().get()).delete();
+            } catch (IOException e) {
+                // It has no effect in a directory that belongs to a cluster.
+            }
         }
     }
 
@@ -137,7 +161,8 @@ final class RunningServer {
     }
 
     private void awaitJoined(StopTrigger stop) throws InterruptedException {
-        Duration longest = setting("awa.first").equals("true") ? BOOTSTRAP_TIMEOUT : JOIN_TIMEOUT;
+        Duration usual = setting("awa.first").equals("true") ? BOOTSTRAP_TIMEOUT : JOIN_TIMEOUT;
+        Duration longest = systemd.isEnabled() ? READY_TIMEOUT : usual;
         long end = System.nanoTime() + longest.toNanos();
         while (!awa.awaitJoined(JOIN_TIMEOUT.dividedBy(10)) && !stop.isRequested() && System.nanoTime() - end < 0) {
             // also ends if the node is rejected or stopped

@@ -3,6 +3,8 @@ package io.arewealive.standalone;
 import io.arewealive.jmx.Server;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -61,6 +63,11 @@ final class ServerOptions {
 
     Duration timeout() {
         return timeout;
+    }
+
+    /** Extends the timeout, for an operation that takes long. */
+    void waitAtLeast(Duration least) {
+        timeout = Collections.max(List.of(timeout, least));
     }
 
     boolean noInput() {

@@ -136,7 +136,7 @@ final class StatusCommand extends AskingCommand implements Callable<Integer> {
     }
 
     private View queryPeers(KnownNodes known) throws InterruptedException {
-        var peerStatus = new PeerStatus(known);
+        var peerStatus = new PeerStatus(known, serverOptions().dataDirectory(shell()));
         try {
             return peerStatus.ask(new ServersKeys(shell(), serverOptions()).open(known));
         } catch (CommandFailed e) {

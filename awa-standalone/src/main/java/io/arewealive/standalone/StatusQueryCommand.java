@@ -29,7 +29,8 @@ abstract class StatusQueryCommand extends AskingCommand implements Callable<Inte
 
     private ClusterStatus ask(NoServerException why) throws InterruptedException {
         KnownNodes known = knownNodes().orElseThrow(() -> why);
-        View view = new PeerStatus(known).ask(new ServersKeys(shell(), serverOptions()).open(known));
+        View view = new PeerStatus(known, serverOptions().dataDirectory(shell()))
+                .ask(new ServersKeys(shell(), serverOptions()).open(known));
         if (!view.isLive()) {
             throw why;
         }

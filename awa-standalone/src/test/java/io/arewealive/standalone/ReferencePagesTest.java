@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.settings.Catalogue;
 import io.arewealive.core.settings.KeySpec;
+import io.arewealive.core.settings.SharedSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ class ReferencePagesTest {
                     "node bind data first join bootstrap discovery expected-instances witness store log config"),
             Map.entry("Cluster", "cluster profile liveness lease voters notify kv changes events snapshot"),
             Map.entry("Security", "security"),
+            Map.entry("Backups", "backup"),
             Map.entry("Leaderships, hooks and packages", "master guard drivers packages"),
             Map.entry("Services and machines", "heartbeat services instances workers"),
             Map.entry("Checks and programs", "checks exec"),
@@ -72,7 +74,9 @@ class ReferencePagesTest {
     }
 
     private static String row(KeySpec<?> key) {
-        String marks = (key.clusterWide() ? " *Cluster-wide.*" : "") + (key.secret() ? " *Secret.*" : "");
+        String marks = (key.clusterWide() ? " *Cluster-wide.*" : "")
+                + (SharedSettings.isShared(key.name()) ? " *Shared.*" : "")
+                + (key.secret() ? " *Secret.*" : "");
         String rule = key.type().rule().replaceFirst(", written as .*", ""); // described once on the page
         return "| `" + key.name() + "` | " + key.description() + marks + " | " + rule + " | " + key.defaultNote()
                 + " |\n";

@@ -1,6 +1,8 @@
 package io.arewealive.core.network;
 
+import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.security.ClusterKeys;
+import io.arewealive.core.security.JoinServer;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -25,6 +27,9 @@ import org.jgroups.util.Util;
  * limited, both in total and per remote address.
  */
 final class InboundHandshake {
+
+    /** Uses the project's root logger name, like {@link KeyFileWatch}. */
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
     /** A TLS 1.3 alert: fatal, handshake_failure. */
     private static final byte[] NO_KEYS_ALERT = {21, 3, 3, 0, 2, 2, 40};
@@ -131,13 +136,20 @@ final class InboundHandshake {
         }
     }
 
-    /** Accepts an exit notice without TLS; any other connection must complete the TLS handshake. Returns whether it has done so. */
+    /** Accepts exit notices and join tokens; any other connection must present a key of the cluster. Returns whether it has done so. */
     private boolean receive(Socket caller, ClusterKeys keys) throws Exception {
         caller.setSoTimeout(rules.timeoutMillis());
         byte[] first = caller.getInputStream().readNBytes(Integer.BYTES);
         if (first.length == Integer.BYTES && ByteBuffer.wrap(first).getInt() == ExitNotice.MAGIC) {
             rules.exitNoticeListener().accept(ExitNotice.read(new DataInputStream(caller.getInputStream())));
             Util.close(caller);
+            return false;
+        }
+        if (first.length == Integer.BYTES && ByteBuffer.wrap(first).getInt() == JoinServer.MAGIC) {
+            String from = caller.getInetAddress().getHostAddress();
+            if (JoinServer.answer(caller, keys)) {
+                LOG.info("keys: sent the cluster's files to {}, which has a valid join token", from);
+            }
             return false;
         }
         server.receive(checked(keys.server(caller, new ByteArrayInputStream(first)), keys));

@@ -9,6 +9,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.settings.Catalogue;
 import io.arewealive.core.settings.ClusterSettings;
 import io.arewealive.core.settings.HeapCheck;
+import io.arewealive.core.settings.SharedSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +31,15 @@ record CoreSettings(EffectiveSettings from, CommandSubmitter commands) implement
     @Override
     public Outcome set(CommandId commandId, String key, String said, Duration timeout) {
         String value = Catalogue.normalize(key, said);
-        Optional<String> refusal = ClusterSettings.refusal(from.clusterWide(), key, value)
+        boolean isShared = SharedSettings.isShared(key);
+        Optional<String> refusal = (isShared
+                        ? from.shared().refusal(key, value)
+                        : ClusterSettings.refusal(from.clusterWide(), key, value))
                 .or(() -> HeapCheck.ofProcess().refusal(Map.of(key, value)).map(why -> key + ": " + why));
         if (refusal.isPresent()) {
             return new Outcome.Refused(commandId, Refusal.INVALID, refusal.get());
         }
-        return commands.submit(commandId, new Command.Assign(key, value), timeout);
+        return commands.submit(
+                commandId, new Command.Assign(key, isShared ? from.shared().stored(key, value) : value), timeout);
     }
 }

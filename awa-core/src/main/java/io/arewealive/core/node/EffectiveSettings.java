@@ -4,6 +4,7 @@ import io.arewealive.config.Setting;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
+import io.arewealive.core.settings.SharedSettings;
 import java.util.List;
 import java.util.Map;
 
@@ -13,7 +14,7 @@ import java.util.Map;
  */
 final class EffectiveSettings {
 
-    private final AwaConfig own;
+    private final SharedSettings shared;
     private final SnapshotHolder snapshots;
     private volatile Combined combined;
 
@@ -21,7 +22,7 @@ final class EffectiveSettings {
     private record Combined(Map<String, String> cluster, List<Setting> settings) {}
 
     EffectiveSettings(AwaConfig own, SnapshotHolder snapshots) {
-        this.own = own;
+        this.shared = new SharedSettings(own);
         this.snapshots = snapshots;
         this.combined = combined(clusterWide());
     }
@@ -29,6 +30,10 @@ final class EffectiveSettings {
     /** Returns the cluster-wide settings that are not the default. */
     Map<String, String> clusterWide() {
         return snapshots.latest().settings();
+    }
+
+    SharedSettings shared() {
+        return shared;
     }
 
     /** Returns all effective settings. */
@@ -44,6 +49,7 @@ final class EffectiveSettings {
 
     private Combined combined(Map<String, String> cluster) {
         return new Combined(
-                Map.copyOf(cluster), ClusterSettings.apply(own, cluster).settings());
+                Map.copyOf(cluster),
+                ClusterSettings.apply(shared.apply(cluster), cluster).settings());
     }
 }

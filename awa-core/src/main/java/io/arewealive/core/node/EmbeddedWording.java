@@ -17,6 +17,7 @@ final class EmbeddedWording implements UnaryOperator<String> {
             rule("awa server --witness --join " + VALUE, "witness().join(\"$1\")"),
             rule("awa server --join " + VALUE, "join(\"$1\")"),
             rule("; for awa server in AWA_JAVA_OPTS| \\(awa init --from\\)", ""),
+            rule(" \\(hosts without the cluster's keys: awa join-token create\\)", ""),
             rule("\\(awa init\\)", "(awa.security.keystore)"),
             rule("--name NAME --join HOST:PORT --replace", "the same name, join(…) and replace()"),
             rule("--replace --join " + VALUE, "replace().join(\"$1\")"),
@@ -58,6 +59,7 @@ final class EmbeddedWording implements UnaryOperator<String> {
             rule(
                     "awa (action|check|service)s? (retry|forget|ack|unschedule|promote) " + VALUE,
                     "command(\"{level:'$1s', command:{action:'$2', group:'$3'}}\")"),
+            rule("awa keys renew", "command(\"{level:'keys', command:{action:'renew'}}\")"),
             rule("run awa status", "call status()"),
             rule("awa status", "status()"));
 

@@ -4,28 +4,37 @@ import io.arewealive.Awa;
 import io.arewealive.AwaProvider;
 import io.arewealive.StartException;
 import io.arewealive.config.ConfigException;
+import io.arewealive.config.ConfigProblem;
+import io.arewealive.config.Setting;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.FaceRules;
+import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.face.Face;
 import io.arewealive.face.FaceContext;
 import io.arewealive.face.ServerTls;
+import io.arewealive.show.FailureText;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Opens and closes the management interfaces of a node. One that cannot be opened is reported and skipped, and the node continues. */
 final class ManagementInterfaces implements AutoCloseable {
 
     private static final AsyncLogger LOG = AsyncLogger.of(ManagementInterfaces.class);
 
-    private final Deque<AutoCloseable> openUntilStop = new ArrayDeque<>();
-    private final Deque<AutoCloseable> openWhileStopping = new ArrayDeque<>();
+    private final Map<Face, Context> contexts = new LinkedHashMap<>();
+    private final Map<Face, AutoCloseable> opened = new LinkedHashMap<>();
     private final StatusAssembler statusAssembler;
     private final Threads threads;
 
@@ -43,6 +52,15 @@ final class ManagementInterfaces implements AutoCloseable {
             StatusAssembler statusAssembler,
             Threads threads)
             implements FaceContext {
+
+        Context with(AwaConfig changed) {
+            return new Context(interfaceName, awa, changed, plan, tls, statusAssembler, threads);
+        }
+
+        @Override
+        public List<Setting> effective() {
+            return config.settings();
+        }
 
         @Override
         public Optional<String> setting(String key) {
@@ -70,21 +88,71 @@ final class ManagementInterfaces implements AutoCloseable {
         }
     }
 
-    void open(Awa awa, AwaConfig config, AwaProvider.Plan plan, Optional<ServerTls> tls) {
+    synchronized void open(Awa awa, AwaConfig config, AwaProvider.Plan plan, Optional<ServerTls> tls) {
         for (Face face : ServiceLoader.load(Face.class, ManagementInterfaces.class.getClassLoader())) {
+            var context = new Context(nameOf(face), awa, config, plan, tls, statusAssembler, threads);
+            contexts.put(face, context);
             if (config.isEnabled(face)) {
-                open(face, new Context(nameOf(face), awa, config, plan, tls, statusAssembler, threads));
+                open(face, context);
             }
         }
+    }
+
+    /** Reopens the interfaces whose settings have changed. One whose new settings are invalid continues with its previous ones. */
+    synchronized void reconfigure(SharedSettings shared, Map<String, String> cluster) {
+        AwaConfig config = shared.apply(cluster);
+        List<String> problems = new ArrayList<>();
+        shared.problems(cluster).forEach(problem -> problems.add(problem.toString()));
+        contexts.replaceAll((face, context) -> {
+            if (settingsOf(face, config).equals(settingsOf(face, context.config()))) {
+                return context;
+            }
+            List<ConfigProblem> invalid = config.isEnabled(face) ? face.check(new FaceRules(config)) : List.of();
+            invalid.forEach(problem -> problems.add(problem.toString()));
+            return invalid.isEmpty() ? reopen(face, context, context.with(config), problems) : context;
+        });
+        statusAssembler.setProblems(
+                SharedSettings.class.getName(),
+                problems.stream()
+                        .map(problem -> new Problem(
+                                Severity.WARNING,
+                                threads.node(),
+                                "settings of the cluster are not in effect on this node: " + problem,
+                                "complete or correct them with awa config set"))
+                        .toList());
+    }
+
+    private static Map<String, Optional<String>> settingsOf(Face face, AwaConfig config) {
+        return config.settings().stream()
+                .map(Setting::key)
+                .filter(key -> key.startsWith("awa." + face.name() + "."))
+                .collect(Collectors.toMap(key -> key, config::setting));
+    }
+
+    /** Returns the context with which the interface is open afterwards. */
+    private Context reopen(Face face, Context previous, Context next, List<String> problems) {
+        for (Context context : List.of(next, previous)) {
+            close(face);
+            statusAssembler.setProblems(nameOf(face), List.of());
+            try {
+                if (context.config().isEnabled(face)) {
+                    opened.put(face, face.open(context));
+                }
+                return context;
+            } catch (RuntimeException e) {
+                problems.add(FailureText.of(e));
+            }
+        }
+        return previous;
     }
 
     /**
      * Opens a management interface. A {@link StartException} or {@link ConfigException} prevents the start of the node; other failures are
      * reported in the status.
      */
-    void open(Face face, FaceContext context) {
+    synchronized void open(Face face, FaceContext context) {
         try {
-            (face.staysOpenWhileStopping() ? openWhileStopping : openUntilStop).push(face.open(context));
+            opened.put(face, face.open(context));
         } catch (StartException | ConfigException e) {
             close();
             throw e;
@@ -109,23 +177,31 @@ final class ManagementInterfaces implements AutoCloseable {
     }
 
     /** Closes the interfaces that do not stay open while the node stops. */
-    void closeBeforeStop() {
-        closeAll(openUntilStop);
+    synchronized void closeBeforeStop() {
+        contexts.clear(); // nothing is reopened from now on
+        closeInReverseOrder(face -> !face.staysOpenWhileStopping());
     }
 
     @Override
-    public void close() {
-        closeAll(openUntilStop);
-        closeAll(openWhileStopping);
+    public synchronized void close() {
+        closeBeforeStop();
+        closeInReverseOrder(face -> true);
     }
 
-    private static void closeAll(Deque<AutoCloseable> open) {
-        while (!open.isEmpty()) {
-            try {
-                open.pop().close();
-            } catch (Exception e) {
-                LOG.warn("closing a management interface failed: {}", e.toString());
+    private void closeInReverseOrder(Predicate<Face> selected) {
+        List<Face> faces = new ArrayList<>(opened.keySet());
+        Collections.reverse(faces);
+        faces.stream().filter(selected).forEach(this::close);
+    }
+
+    private void close(Face face) {
+        try {
+            AutoCloseable open = opened.remove(face);
+            if (open != null) {
+                open.close();
             }
+        } catch (Exception e) {
+            LOG.warn("closing a management interface failed: {}", e.toString());
         }
     }
 }

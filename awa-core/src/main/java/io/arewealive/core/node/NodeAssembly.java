@@ -48,10 +48,12 @@ import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.core.runtime.publish.KeyWatches;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.core.security.ClusterKeys;
+import io.arewealive.core.security.KeyRenewal;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.log.Disk;
@@ -63,6 +65,7 @@ import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.LocalState;
+import io.arewealive.status.NodeStatus;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -70,6 +73,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
@@ -313,7 +317,11 @@ final class NodeAssembly {
                         records,
                         requests,
                         controllers.checks(),
-                        context::clusterTime));
+                        context::clusterTime,
+                        new CoreKeyOperations(
+                                config.identity().cluster(),
+                                keyRenewal(requests, snapshots),
+                                controllers.leaderships())));
         HostReport.answer(requests);
         var awa = new CoreAwa(
                 sources,
@@ -333,6 +341,7 @@ final class NodeAssembly {
         receiver.onExitNotice(secret -> controllers.processEnded(CrashNotifier.digestOf(secret)));
         closeSequence.add(managementInterfaces::closeBeforeStop);
         managementInterfaces.open(awa, config, plan, keys.map(present -> present::serverWithoutClientKey));
+        watchSharedSettings(snapshots, managementInterfaces);
         closeSequence.add(data::announceClose);
         closeSequence.add(lifecycle::stopping); // closed first
         if (config.network().isLoopback()) {
@@ -345,6 +354,26 @@ final class NodeAssembly {
                             : "awa.bind and awa.security.keystore");
         }
         return awa;
+    }
+
+    private void watchSharedSettings(SnapshotHolder snapshots, ManagementInterfaces interfaces) {
+        var shared = new SharedSettings(config);
+        var watch = closeSequence.add(new SharedSettingsWatch(
+                threads, () -> snapshots.latest().settings(), cluster -> interfaces.reconfigure(shared, cluster)));
+        Runnable others = onSnapshot;
+        onSnapshot = () -> {
+            others.run();
+            watch.check();
+        };
+        watch.check();
+    }
+
+    private Optional<KeyRenewal> keyRenewal(NodeRequests requests, SnapshotHolder snapshots) {
+        Supplier<List<String>> nodes = () -> snapshots.latest().status().nodes().stream()
+                .map(NodeStatus::name)
+                .toList();
+        return keys.filter(unused -> !config.start().discovery().keysInDatabase())
+                .map(present -> new KeyRenewal(present, requests, nodes));
     }
 
     private DiscoveryCaller openDiscovery(DiscoveryTable table, DataDirectory data) {

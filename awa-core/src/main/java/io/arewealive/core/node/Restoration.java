@@ -7,6 +7,9 @@ import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.state.RestoredState;
 import io.arewealive.core.storage.log.BackupFile;
 import io.arewealive.core.storage.log.BadBackupException;
+import io.arewealive.core.storage.log.DataDirectory;
+import io.arewealive.core.storage.log.FileLog;
+import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.core.storage.log.RestoredDirectory;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
@@ -15,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /** Creates a new cluster from a backup. Reading the backup changes nothing. */
 public final class Restoration {
@@ -56,6 +60,24 @@ public final class Restoration {
     /** Returns the number of keys in the key-value store. */
     public int keys() {
         return state.keys();
+    }
+
+    /**
+     * Restores the backup into an empty directory, and reads it again as a starting server does. No node is started, because it would contact the
+     * nodes of the running cluster. May be called once, instead of {@link #into}.
+     *
+     * @throws BadBackupException if the directory does not contain everything afterwards
+     */
+    public void verify(Path directory, Instant now) throws IOException {
+        into(directory, "verification", now);
+        try (DataDirectory data = DataDirectory.open(directory, backup.cluster(), UnaryOperator.identity());
+                FileLog log = data.openLog(LogOptions.standard(), () -> 0L)) {
+            RestoredState read = RestoredState.of(log.recovered().snapshotData());
+            if (read.keys() != keys()
+                    || !read.table().nodes().equals(state.table().nodes())) {
+                throw new BadBackupException("the restored data differs from it");
+            }
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.arewealive.core.security;
 
+import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.security.InitException.Reason;
 import io.arewealive.core.security.KeyFile.Entry;
 import java.io.IOException;
@@ -160,6 +161,72 @@ public final class ClusterKeys {
         return expiry;
     }
 
+    Path file() {
+        return file;
+    }
+
+    InstantSource clock() {
+        return clock;
+    }
+
+    static String[] protocols() {
+        return PROTOCOLS.clone();
+    }
+
+    /** Returns the files in the directory of the keys. */
+    ClusterPart clusterFiles() {
+        return new ClusterPart(file.toAbsolutePath().resolveSibling(".").normalize());
+    }
+
+    synchronized X509Certificate presentedCertificate() {
+        return presented(keys).certificate();
+    }
+
+    /** Reads the file into an object that the caller may change. */
+    synchronized KeyFile copy() {
+        return KeyFile.read(file, password);
+    }
+
+    void requireReplaceable() {
+        if (!Files.isWritable(clusterFiles().file("")) || Files.isSymbolicLink(file)) {
+            throw new InitException(
+                    Reason.NOT_WRITABLE,
+                    file
+                            + " cannot be replaced, because it is a link or its directory is read-only; change the keys in stages, as"
+                            + " docs/security.md describes");
+        }
+    }
+
+    /** Replaces the key file by an adjacent stage of a renewal, and uses it at once. */
+    synchronized void install(byte[] bytes) {
+        try {
+            KeyFile next = KeyFile.parse(bytes, password);
+            if (!trustOf(next).contains(presentedCertificate())
+                    || !trust.contains(presented(next).certificate())) {
+                throw new InitException(
+                        Reason.REFUSED,
+                        file
+                                + " is more than one stage away from the keys of the other nodes; copy it from one of them");
+            }
+            if (!next.entries().equals(copy().entries())) { // nodes may share one file
+                PrivateFile.write(file, bytes, PrivateFile.OWNER);
+                Ownership.transferToOwner(clusterFiles().file(""), String.valueOf(file.getFileName())::equals);
+            }
+            replaceKeys(next); // refresh reports the change later
+        } catch (IOException | GeneralSecurityException e) {
+            throw new InitException(
+                    Reason.REFUSED,
+                    file + " cannot be replaced (" + e
+                            + "); check the free space, and that all nodes have the same password",
+                    e);
+        }
+    }
+
+    /** Creates the server side of a connection whose client presents a {@link JoinToken} instead of a key. */
+    SSLSocket serverForJoin(Socket accepted) throws IOException {
+        return serverSocket(context(), accepted, InputStream.nullInputStream());
+    }
+
     /** Creates an unconnected socket for outgoing connections. */
     public SSLSocket client() throws IOException {
         return configure((SSLSocket) context().getSocketFactory().createSocket());
@@ -288,7 +355,7 @@ public final class ClusterKeys {
                 : new InitException(
                         Reason.REFUSED,
                         "no key in " + file + " is valid now, " + now.truncatedTo(ChronoUnit.SECONDS) + " (" + spans(of)
-                                + "); if the clock of this machine is correct, renew the keys with awa init --renew");
+                                + "); if the clock of this machine is correct, create new keys, as docs/security.md describes");
     }
 
     private static Instant lastExpiry(KeyFile keys) {

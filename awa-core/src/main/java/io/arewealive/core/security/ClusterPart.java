@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The files that are the same on all servers of a cluster. Their names begin with {@code cluster.}. */
 final class ClusterPart {
@@ -25,6 +27,9 @@ final class ClusterPart {
     /** In the order in which they are written: the file that refers to the others is last. */
     static final List<String> ALL = List.of(PASSWORD, KEYS, SNMP_AUTH, SNMP_PRIV, SETTINGS);
 
+    static final int MAX_FILE_BYTES = 1 << 20;
+
+    private static final int MAX_FILES = 100;
     private static final String PREVIOUS = "cluster.p12.previous";
 
     private final Path directory;
@@ -79,15 +84,40 @@ final class ClusterPart {
         }
     }
 
-    /** Writes all files of {@link #ALL}, none of which may exist. */
+    /** Writes the files, which must include {@link #ALL}. */
     void write(Map<String, byte[]> files) {
+        files.entrySet().stream()
+                .filter(file -> !ALL.contains(file.getKey()))
+                .forEach(file -> write(file.getKey(), file.getValue()));
         ALL.forEach(name -> write(name, Objects.requireNonNull(files.get(name), name)));
     }
 
     /** Copies all files from another directory. */
     void copyFrom(ClusterPart other) {
-        for (String name : ALL) {
-            write(name, other.bytes(name));
+        write(other.contents());
+    }
+
+    /** Returns whether a file of this name is the same on all servers. Operators may add files, such as passwords. */
+    static boolean isShared(String name) {
+        return name.matches("cluster\\.[A-Za-z0-9._-]{1,64}") && !name.equals(PREVIOUS);
+    }
+
+    /** Returns the contents of all files by name. */
+    Map<String, byte[]> contents() {
+        try (Stream<Path> all = Files.list(directory.toAbsolutePath())) {
+            Map<String, byte[]> files = all.filter(Files::isRegularFile)
+                    .map(file -> String.valueOf(file.getFileName()))
+                    .filter(ClusterPart::isShared)
+                    .collect(Collectors.toMap(name -> name, this::bytes));
+            if (files.size() > MAX_FILES) {
+                throw new InitException(
+                        Reason.BAD_INPUT,
+                        directory + " contains more than " + MAX_FILES + " files named cluster.*; move some away");
+            }
+            return files;
+        } catch (IOException e) {
+            throw new InitException(
+                    Reason.BAD_INPUT, directory + " cannot be listed (" + e + "); run this command as its owner", e);
         }
     }
 
@@ -122,7 +152,9 @@ final class ClusterPart {
 
     byte[] bytes(String name) {
         try {
-            return Files.readAllBytes(file(name));
+            return SmallFile.read(file(name), MAX_FILE_BYTES)
+                    .orElseThrow(() ->
+                            new InitException(Reason.BAD_INPUT, file(name) + " is larger than 1 MiB; move it away"));
         } catch (IOException e) {
             throw new InitException(
                     Reason.BAD_INPUT,

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Creates the files that a server on a real network needs: {@code node.properties} for this node and, once per cluster, {@code
@@ -19,9 +21,11 @@ public final class Init {
     private final InitRequest request;
     private final Path directory;
     private final ClusterPart cluster;
+    private final NodePart node;
     private final KeyMaker maker;
 
-    private Init(InitRequest request) {
+    private Init(InitRequest request, List<String> settings) {
+        this.node = new NodePart(request.directory(), settings);
         this.request = request;
         this.directory = request.directory();
         this.cluster = new ClusterPart(directory);
@@ -35,12 +39,60 @@ public final class Init {
      * @throws InitException if it fails; existing files are unchanged
      */
     public static List<String> run(InitRequest request) {
-        var init = new Init(request);
+        return run(request, List.of());
+    }
+
+    /** As {@link #run(InitRequest)}, with further lines for new settings of this server. */
+    public static List<String> run(InitRequest request, List<String> settings) {
+        var init = new Init(request, settings);
         try {
             return init.run();
         } finally {
             init.giveToOwner();
         }
+    }
+
+    /**
+     * Fetches the cluster's files from a running server, and creates the settings of this one. Existing settings are kept.
+     *
+     * @param settings further lines for new settings of this server
+     * @return what was done, for people, one line each
+     * @throws InitException if it fails; existing files are unchanged
+     */
+    public static List<String> join(InitRequest request, JoinClient client, List<String> settings) {
+        var init = new Init(request, settings);
+        init.makeDirectory();
+        try {
+            return init.join(client);
+        } finally {
+            init.giveToOwner();
+        }
+    }
+
+    private List<String> join(JoinClient client) {
+        Map<String, byte[]> files = client.fetch();
+        if (!files.keySet().containsAll(ClusterPart.ALL)) {
+            throw new InitException(
+                    Reason.INCOMPLETE,
+                    client.address() + " lacks some of the cluster's files; create a join token on another server");
+        }
+        if (cluster.exists() && !Arrays.equals(cluster.bytes(ClusterPart.PASSWORD), files.get(ClusterPart.PASSWORD))) {
+            throw new InitException(
+                    Reason.REFUSED,
+                    directory.toAbsolutePath() + " contains the files of another cluster, " + cluster.clusterName()
+                            + "; to move this server, stop it, move cluster.* away and empty its data directory");
+        }
+        cluster.write(files);
+        List<String> report = new ArrayList<>();
+        report.add("fetched the files of cluster " + cluster.clusterName() + " from " + client.address()
+                + ", keys valid until " + until());
+        report.addAll(node.writeForJoin(request));
+        return report;
+    }
+
+    /** Returns whether the directory contains the files of a cluster. */
+    public static boolean hasCluster(Path directory) {
+        return new ClusterPart(directory).exists();
     }
 
     private void giveToOwner() {
@@ -64,10 +116,10 @@ public final class Init {
                         Reason.BAD_INPUT,
                         directory.toAbsolutePath() + " contains no keys to renew; specify the directory with --dir");
             }
-            return new KeyRotation(cluster, maker).next();
+            return KeyRotation.next(cluster, maker);
         }
         List<String> report = new ArrayList<>(cluster());
-        report.addAll(new NodePart(directory).write(request));
+        report.addAll(node.write(request));
         return report;
     }
 
@@ -81,11 +133,8 @@ public final class Init {
         }
         String name = request.cluster().orElse(NewCluster.DEFAULT_NAME);
         cluster.write(new NewCluster(maker, new SecureRandom()).files(directory, name));
-        return List.of(
-                "made " + cluster.file(ClusterPart.SETTINGS) + " and cluster.*: the files of cluster " + name
-                        + ", keys valid until " + until(),
-                "copy cluster.* to the other servers over a secure connection (scp -p), into the directory of each, and run awa init"
-                        + " there");
+        return List.of("made " + cluster.file(ClusterPart.SETTINGS) + " and cluster.*: the files of cluster " + name
+                + ", keys valid until " + until());
     }
 
     private List<String> keep() {

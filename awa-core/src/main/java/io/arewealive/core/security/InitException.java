@@ -37,6 +37,7 @@ public final class InitException extends RuntimeException {
         BAD_INPUT(65),
         NOT_WRITABLE(73),
         NOT_YET(75),
+        NOT_PERMITTED(77),
         INCOMPLETE(78);
 
         private final int exitCode;

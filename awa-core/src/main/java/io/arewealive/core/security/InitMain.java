@@ -30,7 +30,13 @@ public final class InitMain {
 
     private static List<String> run(String... arguments) {
         if (!Arrays.asList(arguments).contains("--help")) {
-            return Init.run(InitRequest.parse(arguments));
+            InitRequest request = InitRequest.parse(arguments);
+            boolean isNew = request.from().isEmpty() && !Init.hasCluster(request.directory());
+            List<String> report = new ArrayList<>(Init.run(request));
+            if (isNew) {
+                report.add("copy cluster.* to the other hosts over a secure connection (scp -p)");
+            }
+            return report;
         }
         List<String> help = new ArrayList<>(InitRequest.USAGE);
         help.add(0, "Creates node.properties for this node and, once for the cluster, cluster.*");

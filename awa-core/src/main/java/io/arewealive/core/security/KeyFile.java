@@ -75,10 +75,7 @@ final class KeyFile {
                                 + " is in PEM format; create a PKCS12 file from the key and its certificate: openssl pkcs12 -export -inkey"
                                 + " KEY -in CERTIFICATE -out cluster.p12");
             }
-            var store = KeyStore.getInstance(TYPE);
-            store.load(new ByteArrayInputStream(bytes), password.toCharArray());
-            addOmitted(store, bytes, password.toCharArray());
-            return new KeyFile(store, password.toCharArray());
+            return parse(bytes, password);
         } catch (AccessDeniedException e) {
             throw new InitException(
                     Reason.BAD_INPUT,
@@ -92,6 +89,13 @@ final class KeyFile {
                             + "); copy cluster.p12 and cluster.password from the same server",
                     e);
         }
+    }
+
+    static KeyFile parse(byte[] bytes, String password) throws IOException, GeneralSecurityException {
+        var store = KeyStore.getInstance(TYPE);
+        store.load(new ByteArrayInputStream(bytes), password.toCharArray());
+        addOmitted(store, bytes, password.toCharArray());
+        return new KeyFile(store, password.toCharArray());
     }
 
     /** Adds the certificates that the JDK omits because they lack an attribute that only keytool writes. */

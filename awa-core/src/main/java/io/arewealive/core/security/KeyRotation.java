@@ -2,6 +2,7 @@ package io.arewealive.core.security;
 
 import io.arewealive.core.security.InitException.Reason;
 import io.arewealive.core.security.KeyFile.Entry;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -19,60 +20,54 @@ import java.util.stream.Collectors;
  */
 final class KeyRotation {
 
+    static final int STAGES = 3;
+
     private static final int MAX_ATTEMPTS = 8;
     private static final String ALIAS_PATTERN = "key-\\d{1,6}";
 
-    private final ClusterPart part;
     private final KeyMaker maker;
+    private final Path directory;
+    private final String cluster;
 
-    KeyRotation(ClusterPart part, KeyMaker maker) {
-        this.part = part;
+    /** @param directory where keytool may create temporary files */
+    KeyRotation(KeyMaker maker, Path directory, String cluster) {
         this.maker = maker;
+        this.directory = directory;
+        this.cluster = cluster;
     }
 
-    /** Executes the next stage and returns a report with the next steps. */
-    List<String> next() {
-        KeyFile file = part.keys();
+    /** Changes the keys in memory to their next stage, and returns its number. */
+    int advance(KeyFile file) {
+        requireKnownForm(file);
         List<Entry> keys = file.keys();
-        boolean old = !file.certificates().isEmpty();
-        if (!file.entries().stream().allMatch(entry -> entry.alias().matches(ALIAS_PATTERN))) {
-            throw unknownForm();
+        if (keys.size() == 2) {
+            file.deletePrivateKey(keys.get(0));
+            return 2;
         }
-        if (keys.size() == 1 && !old) {
-            return first(file);
+        if (file.certificates().isEmpty()) {
+            file.addKeyOf(createLaterKey(keys.get(0), file.password()));
+            return 1;
         }
-        if (keys.size() == 2 && !old) {
-            return second(file, keys.get(0), keys.get(1));
-        }
-        if (keys.size() == 1) {
-            return third(file, keys.get(0));
-        }
-        throw unknownForm();
+        file.certificates().forEach(file::delete);
+        return STAGES;
     }
 
-    private InitException unknownForm() {
-        return new InitException(
-                Reason.REFUSED,
-                part.file(ClusterPart.KEYS)
-                        + " does not have the form that awa init creates, so change its keys with the tool that created it;"
-                        + " docs/security.md describes what each stage must contain");
-    }
-
-    private List<String> first(KeyFile file) {
-        Entry present = file.keys().get(0);
-        Entry added = file.addKeyOf(createLaterKey(present));
-        part.replaceKeys(file.bytes());
-        return messages(
-                "stage 1 of 3: a new key (" + added.alias() + ", until " + end(added)
-                        + ") was added beside the current one (" + present.alias() + ", until " + end(present)
-                        + "), which is still in use",
-                "when every server uses the file, run this command again for stage 2");
+    void requireKnownForm(KeyFile file) {
+        int keys = file.keys().size();
+        boolean isStage = keys == 1 || (keys == 2 && file.certificates().isEmpty());
+        if (!isStage || !file.entries().stream().allMatch(entry -> entry.alias().matches(ALIAS_PATTERN))) {
+            throw new InitException(
+                    Reason.REFUSED,
+                    directory.resolve(ClusterPart.KEYS)
+                            + " does not have the form that awa init creates, so change its keys with the tool that created it;"
+                            + " docs/security.md describes what each stage must contain");
+        }
     }
 
     /** Creates a key that becomes valid after the current one. Certificates state this time in whole seconds. */
-    private KeyFile createLaterKey(Entry present) {
+    private KeyFile createLaterKey(Entry present, String password) {
         for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
-            KeyFile made = maker.make(part.file("").toAbsolutePath(), part.clusterName(), part.password());
+            KeyFile made = maker.make(directory.toAbsolutePath(), cluster, password);
             if (made.keys().get(0).begins().isAfter(present.begins())) {
                 return made;
             }
@@ -83,33 +78,35 @@ final class KeyRotation {
                         + "); correct it and run this command again");
     }
 
-    private List<String> second(KeyFile file, Entry old, Entry next) {
-        file.deletePrivateKey(old);
+    /** Executes the next stage on the file of one server, and returns a report with the next steps. */
+    static List<String> next(ClusterPart part, KeyMaker maker) {
+        KeyFile file = part.keys();
+        int stage = new KeyRotation(maker, part.file(""), part.clusterName()).advance(file);
         part.replaceKeys(file.bytes());
-        return messages(
-                "stage 2 of 3: the new key (" + next.alias() + ", until " + end(next) + ") is in use; " + old.alias()
-                        + " is still trusted",
-                "when every server uses the file, run this command again for stage 3");
-    }
-
-    private List<String> third(KeyFile file, Entry present) {
-        file.certificates().forEach(file::delete);
-        part.replaceKeys(file.bytes());
-        return messages(
-                "stage 3 of 3: the old key is no longer trusted; only " + present.alias() + " (until " + end(present)
-                        + ") is",
-                "when every server uses the file, the rotation is complete; delete " + part.previousKeys()
-                        + " on all servers");
-    }
-
-    private List<String> messages(String done, String then) {
         return List.of(
-                done,
+                "stage " + stage + " of " + STAGES + ": " + describeStage(stage, file),
                 "the previous file is kept as " + part.previousKeys(),
                 "next: copy " + part.file(ClusterPart.KEYS)
                         + " to the same path on every other server (mode 0600), and let each reload it, one after the"
                         + " other; awa status must show all of them online",
-                then);
+                stage < STAGES
+                        ? "when every server uses the file, run this command again for stage " + (stage + 1)
+                        : "when every server uses the file, the rotation is complete; delete " + part.previousKeys()
+                                + " on all servers");
+    }
+
+    private static String describeStage(int stage, KeyFile file) {
+        Entry oldest = file.entries().get(0);
+        Entry newest = file.keys().get(file.keys().size() - 1);
+        return switch (stage) {
+            case 1 ->
+                "a new key (" + newest.alias() + ", until " + end(newest) + ") was added beside the current one ("
+                        + oldest.alias() + ", until " + end(oldest) + "), which is still in use";
+            case 2 ->
+                "the new key (" + newest.alias() + ", until " + end(newest) + ") is in use; " + oldest.alias()
+                        + " is still trusted";
+            default -> "the old key is no longer trusted; only " + newest.alias() + " (until " + end(newest) + ") is";
+        };
     }
 
     /** Describes the keys in a file, for people. */

@@ -1,5 +1,6 @@
 package io.arewealive.core.security;
 
+import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.security.InitException.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The settings file of this server, which contains its name and addresses. */
 final class NodePart {
@@ -15,7 +17,10 @@ final class NodePart {
 
     private final Path file;
 
-    NodePart(Path directory) {
+    private final List<String> furtherLines;
+
+    NodePart(Path directory, List<String> furtherLines) {
+        this.furtherLines = List.copyOf(furtherLines);
         this.file = directory.resolve(SETTINGS);
     }
 
@@ -44,6 +49,28 @@ final class NodePart {
         return messages(request, name, host, bind);
     }
 
+    /** Writes the file, or keeps an existing one and replaces the nodes through which the server joins. */
+    List<String> writeForJoin(InitRequest request) {
+        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            return write(request);
+        }
+        String join = "awa.join=" + request.join().orElseThrow();
+        if (Files.isSymbolicLink(file)) {
+            return List.of("kept " + file + ", which is a link; set " + join + " in it");
+        }
+        try {
+            String kept = SmallFile.text(Files.readAllBytes(file))
+                    .lines()
+                    .filter(line -> !line.matches("\\s*awa\\.(join|first)\\s*[=:].*"))
+                    .collect(Collectors.joining("\n", "", "\n"));
+            PrivateFile.write(file, kept + join + "\n", Files.getPosixFilePermissions(file));
+        } catch (IOException e) {
+            throw new InitException(
+                    Reason.NOT_WRITABLE, file + " cannot be changed (" + e + "); set " + join + " in it", e);
+        }
+        return List.of("kept the name and address in " + file + ", and set " + join);
+    }
+
     private List<String> messages(InitRequest request, String name, String host, OwnAddress bind) {
         List<String> report = new ArrayList<>();
         report.add("made " + file + ": node " + name + ", reachable at " + host
@@ -66,7 +93,7 @@ final class NodePart {
                 .orElseGet(() -> OwnAddress.choose(peers));
     }
 
-    private static String text(InitRequest request, String name, String host, OwnAddress bind) {
+    private String text(InitRequest request, String name, String host, OwnAddress bind) {
         List<String> lines = new ArrayList<>(List.of(
                 "# The settings of this server. Created by awa init and never overwritten; awa config rules lists all settings.",
                 "awa.node.name=" + name,
@@ -76,6 +103,7 @@ final class NodePart {
                 "awa.bind=" + bind.text()));
         request.port().ifPresent(port -> lines.add("awa.node.port=" + port));
         request.join().ifPresent(join -> lines.add("awa.join=" + join));
+        lines.addAll(furtherLines);
         return String.join("\n", lines) + "\n";
     }
 }

@@ -43,6 +43,11 @@ final class PrivateFile {
             Files.setPosixFilePermissions(temporary, mode);
         }
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        if (isPosix(file)) {
+            try (var directory = FileChannel.open(file.toAbsolutePath().resolveSibling("."), StandardOpenOption.READ)) {
+                directory.force(true);
+            }
+        }
     }
 
     private static FileAttribute<?>[] atFirst(Path file) {

@@ -172,19 +172,23 @@ public record AwaConfig(
     public AwaConfig withPort(int port) {
         return identity.port().isPresent() || port == 0
                 ? this
-                : new AwaConfig(
-                        identity,
-                        start,
-                        network,
-                        security,
-                        place,
-                        profile,
-                        liveness,
-                        votersMax,
-                        retention,
-                        texts.with(
-                                Keys.PORT.name(), new SettingValues.Value(Integer.toString(port), Origins.FREE_PORT)),
-                        warnings);
+                : with(Keys.PORT.name(), new SettingValues.Value(Integer.toString(port), Origins.FREE_PORT));
+    }
+
+    /** Returns this configuration with another text for one setting. Its other components do not change. */
+    AwaConfig with(String key, SettingValues.Value value) {
+        return new AwaConfig(
+                identity,
+                start,
+                network,
+                security,
+                place,
+                profile,
+                liveness,
+                votersMax,
+                retention,
+                texts.with(key, value),
+                warnings);
     }
 
     /** Returns the value of a setting, including defaults, with secrets in clear text; empty if it is not set and has no default. */

@@ -17,6 +17,7 @@ public final class Catalogue {
                     Keys.all(),
                     DiscoverySettings.all(),
                     FaceKeys.all(),
+                    BackupKeys.all(),
                     ExecKeys.all(),
                     DriverKeys.all(),
                     ServiceKeys.all(),

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Lets the management interfaces validate their settings, beyond the rule of each single setting. */
-record FaceRules(AwaConfig config) implements FaceSettings {
+public record FaceRules(AwaConfig config) implements FaceSettings {
 
     @Override
     public Optional<String> setting(String key) {

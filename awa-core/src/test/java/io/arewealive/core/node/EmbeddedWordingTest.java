@@ -19,9 +19,9 @@ class EmbeddedWordingTest {
     /** Commands that have a Java call and whose name is not a variable. */
     private static final Pattern COMMAND = Pattern.compile("\\bawa (?!init|recover|driver|x )[a-z]+");
 
-    /** The rules themselves, descriptions of settings, and files that {@code awa init} writes. */
+    /** The rules themselves, descriptions of settings, and the parts of {@code awa init} and {@code awa join}. */
     private static final Pattern NO_MESSAGES =
-            Pattern.compile("(EmbeddedWording|settings/\\w*Keys|NodePart|KeyRotation)\\.java");
+            Pattern.compile("(EmbeddedWording|settings/\\w*Keys|NodePart|KeyRotation|JoinClient)\\.java");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """

@@ -48,6 +48,7 @@ class EverySettingIsReadTest {
     private static final Set<String> PASSIVE = Set.of(
             "Keys.java",
             "FaceKeys.java",
+            "BackupKeys.java",
             "ExecKeys.java",
             "DriverKeys.java",
             "ServiceKeys.java",

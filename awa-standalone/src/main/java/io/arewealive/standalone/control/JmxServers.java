@@ -5,6 +5,7 @@ import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.jmx.RemoteAwaException.Reason;
 import io.arewealive.jmx.RemoteServer;
 import io.arewealive.jmx.Server;
+import io.arewealive.standalone.system.Installation;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ public final class JmxServers implements Servers {
                                 .map(owner -> ", but user " + owner
                                         + " runs one on this machine: put sudo -u " + owner
                                         + " before the command to connect to it")
-                                .orElse("; start one with: awa server --data " + data
+                                .orElse("; start one with: " + Installation.startCommand(data)
                                         + ", or specify another directory; connect to a"
                                         + " service with an embedded instance"
                                         + " through its JMX port: --at HOST:PORT")));
@@ -130,7 +131,7 @@ public final class JmxServers implements Servers {
     }
 
     private static String ended(Path data) {
-        return "the server of " + data + " has ended; start it with: awa server --data " + data;
+        return "the server of " + data + " has ended; start it with: " + Installation.startCommand(data);
     }
 
     private Server withAuthor(RemoteAwa server) {

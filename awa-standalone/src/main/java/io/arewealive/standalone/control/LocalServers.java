@@ -1,5 +1,6 @@
 package io.arewealive.standalone.control;
 
+import io.arewealive.standalone.system.Installation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -23,9 +24,6 @@ final class LocalServers {
     private static final String COMMAND = "\0io.arewealive.standalone.Main\0server";
     private static final String JAVA = "java";
     private static final String LOCK = "lock.jvm";
-
-    /** The data directory of packaged installations, as in docs/install.md; known without permissions for its server. */
-    private static final Path PACKAGED = Path.of("/var/lib/awa");
 
     private LocalServers() {}
 
@@ -57,7 +55,7 @@ final class LocalServers {
     /** Returns the directory with all links resolved, as in the open files of a process. */
     private static Optional<Path> packaged() {
         try {
-            return Optional.of(PACKAGED.toRealPath()).filter(Files::isDirectory);
+            return Optional.of(Installation.DATA.toRealPath()).filter(Files::isDirectory);
         } catch (IOException e) {
             return Optional.empty();
         }

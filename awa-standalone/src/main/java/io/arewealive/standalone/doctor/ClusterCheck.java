@@ -1,5 +1,6 @@
 package io.arewealive.standalone.doctor;
 
+import io.arewealive.standalone.system.Installation;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
@@ -23,7 +24,7 @@ final class ClusterCheck {
                         SUBJECT,
                         "no server of " + context.data()
                                 + " responds to this user: the state and the clocks of the other nodes are unknown",
-                        "if it is not running, start it with: awa server")));
+                        "if it is not running, start it with: " + Installation.startCommand(context.data()))));
     }
 
     private static List<Finding> findings(ClusterStatus status) {

@@ -20,7 +20,7 @@ final class KeysCheck {
 
     private static final String SUBJECT = "keys";
     private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(60);
-    private static final String RENEW = "renew them in stages: awa init --renew";
+    private static final String RENEW = "renew them with: awa keys renew";
 
     private KeysCheck() {}
 

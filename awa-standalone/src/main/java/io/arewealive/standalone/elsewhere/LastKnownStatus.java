@@ -24,8 +24,9 @@ final class LastKnownStatus {
      *
      * @param others why no other node provided a status
      * @param reasons why the state of a node is unknown, by name
+     * @param startCommand starts the local server
      */
-    static ClusterStatus of(KnownNodes known, String others, Map<String, String> reasons) {
+    static ClusterStatus of(KnownNodes known, String others, Map<String, String> reasons, String startCommand) {
         NodeId self = known.nodes().stream()
                 .filter(row -> row.name().equals(known.self()))
                 .map(KnownNodes.Row::id)
@@ -52,7 +53,7 @@ final class LastKnownStatus {
                         "the local server does not respond, and " + others + "; this is the node table that "
                                 + known.self() + " had at " + known.at()
                                 + ", and the current state of the nodes is unknown",
-                        "start the local server with awa server, or run awa status on another host")));
+                        "run awa status on another host, or start the local server with: " + startCommand)));
     }
 
     private static NodeStatus unknown(KnownNodes.Row row, KnownNodes known, Map<String, String> reasons) {

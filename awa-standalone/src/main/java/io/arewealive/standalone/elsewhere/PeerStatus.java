@@ -3,7 +3,9 @@ package io.arewealive.standalone.elsewhere;
 import io.arewealive.core.network.StatusClient;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.storage.log.KnownNodes;
+import io.arewealive.standalone.system.Installation;
 import io.arewealive.status.ClusterStatus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +20,11 @@ public final class PeerStatus {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final KnownNodes known;
+    private final String startCommand;
 
     /** Creates an instance for the cluster that the server of the directory belonged to. */
-    public PeerStatus(KnownNodes known) {
+    public PeerStatus(KnownNodes known, Path data) {
+        this.startCommand = Installation.startCommand(data);
         this.known = known;
     }
 
@@ -53,12 +57,16 @@ public final class PeerStatus {
         if (poll.answer().isPresent()) {
             PeerPoll.Response answer = poll.answer().get();
             String source = answer.status().viewer() + " at " + answer.address();
-            return new View(RemoteStatus.of(answer.status(), known.self(), source), true, false, "asked " + source);
+            return new View(
+                    RemoteStatus.of(answer.status(), known.self(), source, startCommand),
+                    true,
+                    false,
+                    "asked " + source);
         }
         String others = poll.failures().isEmpty()
                 ? "the local server knew no other node"
                 : "none of the " + poll.failures().size() + " other nodes responds";
-        return new View(LastKnownStatus.of(known, others, poll.failures()), false, false, others);
+        return new View(LastKnownStatus.of(known, others, poll.failures(), startCommand), false, false, others);
     }
 
     private static Optional<PeerPoll.Response> awaitBriefly(CompletableFuture<Optional<PeerPoll.Response>> self)
@@ -73,6 +81,6 @@ public final class PeerStatus {
     /** Returns the last known status if the other nodes cannot be queried. */
     public View lastKnown(String why) {
         String others = "the other nodes were not queried: " + why;
-        return new View(LastKnownStatus.of(known, others, Map.of()), false, false, others);
+        return new View(LastKnownStatus.of(known, others, Map.of(), startCommand), false, false, others);
     }
 }

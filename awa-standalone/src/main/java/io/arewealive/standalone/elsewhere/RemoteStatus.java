@@ -17,8 +17,9 @@ final class RemoteStatus {
      *
      * @param self the node that should have responded
      * @param source the node that did
+     * @param startCommand starts the local server
      */
-    static ClusterStatus of(ClusterStatus seen, String self, String source) {
+    static ClusterStatus of(ClusterStatus seen, String self, String source, String startCommand) {
         boolean maintained = seen.nodes().stream()
                 .anyMatch(node -> node.name().equals(self) && node.maintenance().isPresent());
         List<Problem> problems = new ArrayList<>();
@@ -26,8 +27,8 @@ final class RemoteStatus {
                 maintained ? Severity.INFO : Severity.WARNING,
                 self,
                 "the local server does not respond; " + source + " reports this status",
-                "check the end of its log, and whether its process hangs; if it has ended, start it with:"
-                        + " awa server"));
+                "check the end of its log, and whether its process hangs; if it has ended, start it with:" + " "
+                        + startCommand));
         problems.addAll(seen.problems());
         problems.sort(Comparator.comparing(Problem::severity)
                 .reversed()); // the sort is stable, so the new problem is the first of its severity

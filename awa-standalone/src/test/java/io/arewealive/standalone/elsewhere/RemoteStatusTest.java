@@ -22,8 +22,8 @@ class RemoteStatusTest {
 
     @Test
     void ordersLocalServerProblemBySeverity() {
-        ClusterStatus marked =
-                RemoteStatus.of(Statuses.cluster(List.of(DB_1, DB_2), LOST, KNOWN), "db-2", "db-1 at a:1");
+        ClusterStatus marked = RemoteStatus.of(
+                Statuses.cluster(List.of(DB_1, DB_2), LOST, KNOWN), "db-2", "db-1 at a:1", "awa server");
 
         assertEquals(
                 List.of("db-9", "db-2", "cluster"),
@@ -33,7 +33,8 @@ class RemoteStatusTest {
 
     @Test
     void warnsOfLocalServerWhenOthersAreHealthy() {
-        ClusterStatus marked = RemoteStatus.of(Statuses.cluster(List.of(DB_1, DB_2)), "db-2", "db-1 at a:1");
+        ClusterStatus marked =
+                RemoteStatus.of(Statuses.cluster(List.of(DB_1, DB_2)), "db-2", "db-1 at a:1", "awa server");
 
         assertEquals(Health.WARNING, Health.of(marked));
         assertEquals(marked.nodes(), List.of(DB_1, DB_2));
@@ -43,6 +44,6 @@ class RemoteStatusTest {
     void ignoresLocalServerInMaintenance() {
         ClusterStatus seen = Statuses.cluster(List.of(DB_1, Statuses.inMaintenance(DB_2, false)));
 
-        assertEquals(Health.OK, Health.of(RemoteStatus.of(seen, "db-2", "db-1 at a:1")));
+        assertEquals(Health.OK, Health.of(RemoteStatus.of(seen, "db-2", "db-1 at a:1", "awa server")));
     }
 }

@@ -12,7 +12,9 @@ import java.util.Optional;
 final class KeyExpiry {
 
     private static final Duration WARNING_PERIOD = Duration.ofDays(60);
-    private static final String REMEDY = "renew the keys in three stages on all nodes, with: awa init --renew";
+    private static final String REMEDY = "renew the keys of all nodes with: awa keys renew";
+    private static final String REMEDY_AFTER_EXPIRY =
+            "create new keys and copy them to all nodes, as docs/security.md describes";
 
     private Optional<Instant> expiry = Optional.empty();
 
@@ -29,7 +31,10 @@ final class KeyExpiry {
         LocalDate day = LocalDate.ofInstant(last, ZoneOffset.UTC);
         return now.isAfter(last)
                 ? new Problem(
-                        Severity.CRITICAL, name, "its keys expired on " + day + ", no connection is accepted", REMEDY)
+                        Severity.CRITICAL,
+                        name,
+                        "its keys expired on " + day + ", no connection is accepted",
+                        REMEDY_AFTER_EXPIRY)
                 : new Problem(
                         Severity.WARNING,
                         name,

@@ -58,7 +58,8 @@ final class RedundancyReport {
                                     + "; for other hosts it needs the cluster's keys (awa init) and an address in awa.bind")
                     : hint(
                             message,
-                            "start two more nodes, each on a host of its own, with: awa server --join " + address());
+                            "start two more nodes, each on a host of its own, with: awa server --join " + address()
+                                    + " (hosts without the cluster's keys: awa join-token create)");
         }
         String loss = "the loss of " + name + " would stop all writes until it is back";
         boolean pair = others.size() == 1 && rows.size() == 2;

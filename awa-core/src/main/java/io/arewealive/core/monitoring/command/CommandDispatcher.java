@@ -58,6 +58,7 @@ public final class CommandDispatcher {
      * @param questions sends requests to other nodes
      * @param checks validates checks
      * @param clock returns the time of the cluster
+     * @param keys renews the keys of the cluster
      */
     public record CommandContext(
             Supplier<ClusterStatus> status,
@@ -65,7 +66,20 @@ public final class CommandDispatcher {
             ReplicatedRecords records,
             Questions questions,
             CheckService checks,
-            Supplier<Instant> clock) {}
+            Supplier<Instant> clock,
+            KeyOperations keys) {}
+
+    /** Operations on the keys of the cluster. */
+    @FunctionalInterface
+    public interface KeyOperations {
+
+        /**
+         * Renews the keys of all nodes, and returns a report for people.
+         *
+         * @throws RejectedException if that is not possible now
+         */
+        String renew() throws InterruptedException;
+    }
 
     /**
      * Creates a dispatcher for one author.
@@ -130,9 +144,10 @@ public final class CommandDispatcher {
             case "config" -> ofConfig(request, answer);
             case "actions" -> actions.answer(request, answer);
             case "checks" -> checks.answer(request);
+            case "keys" -> ofKeys(request);
             default ->
                 throw CommandException.notUnderstood("unknown level \"" + request.level()
-                        + "\"; use services, instances, checks, actions or config");
+                        + "\"; use services, instances, checks, actions, keys or config");
         };
     }
 
@@ -211,6 +226,13 @@ public final class CommandDispatcher {
                                 .createObjectBuilder()
                                 .add("services", HeartbeatJson.services(services(all, status))));
         return HeartbeatJson.done("as observed by " + status.viewer());
+    }
+
+    private JsonObjectBuilder ofKeys(CommandRequest request) throws InterruptedException {
+        if (!request.action().equals("renew")) {
+            throw CommandException.notUnderstood("unknown action \"" + request.action() + "\" for keys; use renew");
+        }
+        return HeartbeatJson.done(context.keys().renew());
     }
 
     private JsonObjectBuilder ofConfig(CommandRequest request, JsonObjectBuilder answer) {

@@ -1,0 +1,100 @@
+package io.arewealive.core.settings;
+
+import io.arewealive.config.ConfigProblem;
+import io.arewealive.core.security.SecretCipher;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Settings of management interfaces that can be set for all nodes at once. Such a value is stored in the replicated log, encrypted if it is secret,
+ * and overrides the node's own. Unlike with {@link ClusterSettings}, a node's own value applies as long as the cluster has none.
+ */
+public final class SharedSettings {
+
+    /** Paths are not shared: a node alone decides where it writes. */
+    private static final Pattern KEYS = Pattern.compile("awa\\.snmp\\..*|awa\\.backup\\.(interval|keep)");
+
+    private final AwaConfig own;
+    private final Optional<SecretCipher> cipher;
+
+    /** Creates the shared settings of the node with this configuration. */
+    public SharedSettings(AwaConfig own) {
+        this.own = own;
+        this.cipher = own.security()
+                .password()
+                .filter(password -> !password.isEmpty())
+                .map(SecretCipher::new);
+    }
+
+    /** Returns whether a setting, or a family of settings, can be set for all nodes. */
+    public static boolean isShared(String key) {
+        return KEYS.matcher(key).matches() && Catalogue.find(key).isPresent();
+    }
+
+    /** Returns why a shared setting cannot have a value; empty if it can. An empty value removes the setting from the cluster. */
+    public Optional<String> refusal(String key, String value) {
+        if (value.isEmpty()) {
+            return Optional.empty();
+        }
+        if (Catalogue.isSecret(key) && cipher.isEmpty()) {
+            return Optional.of(
+                    key
+                            + " is secret, and the cluster has no keys to encrypt it with; set it in the configuration file of each node");
+        }
+        return problem(key, value).map(ConfigProblem::toString);
+    }
+
+    private static Optional<ConfigProblem> problem(String key, String value) {
+        var problems = new ConfigProblems();
+        new SettingValues(
+                        Map.of(key, new SettingValues.Value(value, Origins.CLUSTER, Catalogue.isSecret(key))), problems)
+                .checkAll();
+        return problems.errors().stream().findFirst();
+    }
+
+    /** Returns a valid value as it is stored in the log. */
+    public String stored(String key, String value) {
+        return value.isEmpty() || !Catalogue.isSecret(key)
+                ? value
+                : cipher.orElseThrow().encrypt(key, value);
+    }
+
+    /** Returns the configuration with the shared settings of the cluster, except those that have {@link #problems}. */
+    public AwaConfig apply(Map<String, String> cluster) {
+        AwaConfig config = own;
+        for (Map.Entry<String, String> setting : select(cluster).entrySet()) {
+            Optional<String> value = usable(setting.getKey(), setting.getValue());
+            if (value.isPresent()) {
+                config = config.with(setting.getKey(), new SettingValues.Value(value.get(), Origins.CLUSTER));
+            }
+        }
+        return config;
+    }
+
+    /** Returns the shared settings of the cluster that this node cannot use. */
+    public List<ConfigProblem> problems(Map<String, String> cluster) {
+        return select(cluster).entrySet().stream()
+                .filter(setting -> usable(setting.getKey(), setting.getValue()).isEmpty())
+                .map(setting -> new ConfigProblem(
+                        setting.getKey(),
+                        Origins.CLUSTER,
+                        "was encrypted with other keys, or is invalid for this version"))
+                .toList();
+    }
+
+    private Optional<String> usable(String key, String stored) {
+        Optional<String> value =
+                Catalogue.isSecret(key) ? cipher.flatMap(present -> present.decrypt(key, stored)) : Optional.of(stored);
+        return value.filter(text -> problem(key, text).isEmpty());
+    }
+
+    /** Returns the shared settings among the settings in the log. */
+    public static Map<String, String> select(Map<String, String> cluster) {
+        Map<String, String> shared = new TreeMap<>(cluster);
+        shared.keySet().removeIf(key -> !isShared(key));
+        return shared;
+    }
+}

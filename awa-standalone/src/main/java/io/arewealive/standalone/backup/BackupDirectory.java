@@ -1,0 +1,79 @@
+package io.arewealive.standalone.backup;
+
+import io.arewealive.core.storage.log.BackupFile;
+import io.arewealive.standalone.text.PrivateTextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The scheduled backups in a directory, named {@code CLUSTER-ID-TIME.backup}. The id tells a cluster from an earlier one of the same name, whose
+ * backups may be the only copy of its data and are never deleted.
+ */
+public record BackupDirectory(Path path) {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final Pattern NAME = Pattern.compile("(.+-[0-9a-f]{8})-(\\d{8}T\\d{6}Z)\\.backup");
+
+    /**
+     * A scheduled backup.
+     *
+     * @param series the name and id of its cluster
+     */
+    public record Stored(Path file, String series, Instant time) {}
+
+    /** Returns the backups of all clusters, the oldest first. Other files are ignored. */
+    public List<Stored> list() throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            return files.flatMap(file -> parse(file).stream())
+                    .sorted(Comparator.comparing(Stored::time))
+                    .toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        }
+    }
+
+    private static Optional<Stored> parse(Path file) {
+        try {
+            return Optional.of(NAME.matcher(String.valueOf(file.getFileName())))
+                    .filter(Matcher::matches)
+                    .map(name -> new Stored(file, name.group(1), TIME.parse(name.group(2), Instant::from)));
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Stores a backup, and then deletes the oldest ones of its cluster. */
+    void add(byte[] content, Instant now, int keep) throws IOException {
+        BackupFile backup = BackupFile.read(content);
+        String series = backup.cluster() + "-" + backup.clusterId().toString().substring(0, 8);
+        Path file = Files.createDirectories(path).resolve(series + "-" + TIME.format(now) + ".backup");
+        PrivateTextFile.write(file, content, true);
+        List<Stored> others = list().stream()
+                .filter(each -> each.series().equals(series) && !each.file().equals(file))
+                .toList();
+        for (Stored old : others.subList(0, Math.max(0, others.size() - (keep - 1)))) {
+            Files.deleteIfExists(old.file());
+        }
+    }
+
+    /** Returns whether there is no backup from the last interval. One from the future, after a change of the clock, does not count. */
+    boolean isDue(Instant now, Duration interval) throws IOException {
+        return list().stream()
+                .noneMatch(each ->
+                        !each.time().isAfter(now) && each.time().plus(interval).isAfter(now));
+    }
+}

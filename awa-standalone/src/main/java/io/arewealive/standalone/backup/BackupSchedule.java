@@ -1,0 +1,98 @@
+package io.arewealive.standalone.backup;
+
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.storage.log.BadBackupException;
+import io.arewealive.face.FaceContext;
+import io.arewealive.log.BackupOutcome;
+import io.arewealive.status.LocalState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes a backup whenever the newest one is older than the interval. A failure is a problem in the status until a backup succeeds. */
+final class BackupSchedule implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
+    private static final Duration MAX_CHECK_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration JOIN_POLL = Duration.ofSeconds(1);
+
+    private final FaceContext context;
+    private final BackupDirectory directory;
+    private final Duration interval;
+    private final int keep;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final Thread thread;
+
+    BackupSchedule(FaceContext context, BackupDirectory directory, Duration interval, int keep) {
+        this.context = context;
+        this.directory = directory;
+        this.interval = interval;
+        this.keep = keep;
+        this.thread = context.thread("awa-backup-" + context.awa().status().viewer(), this::run);
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            Duration pause;
+            do {
+                boolean isJoined = context.awa().localState().phase() == LocalState.Phase.RUNNING;
+                if (isJoined) {
+                    context.tell(backUpIfDue().map(this::problem).stream().toList());
+                }
+                pause = Collections.min(List.of(interval, isJoined ? MAX_CHECK_INTERVAL : JOIN_POLL));
+            } while (!closing.await(pause.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns why a backup that is due was not written. */
+    private Optional<String> backUpIfDue() {
+        try {
+            Instant now = Instant.now();
+            if (!directory.isDue(now, interval)) {
+                return Optional.empty();
+            }
+            BackupOutcome outcome = context.awa().log().backup(TIMEOUT);
+            if (outcome instanceof BackupOutcome.Ready ready) {
+                directory.add(BackupDownload.fetch(context.awa().log(), ready), now, keep);
+                LOG.info(
+                        "node={} wrote a backup of {} bytes into {}",
+                        context.awa().status().viewer(),
+                        ready.bytes(),
+                        directory.path());
+                return Optional.empty();
+            }
+            return Optional.of(outcome instanceof BackupOutcome.NotNow later ? later.message() : "there is no quorum");
+        } catch (IOException | IllegalStateException | BadBackupException e) {
+            return Optional.of(e.toString());
+        } catch (OutOfMemoryError e) {
+            return Optional.of("the heap is too small for a copy of all data; increase -Xmx in AWA_JAVA_OPTS");
+        }
+    }
+
+    private Problem problem(String cause) {
+        return new Problem(
+                Severity.WARNING,
+                context.awa().status().viewer(),
+                "the scheduled backup into " + directory.path() + " has failed: " + cause,
+                "correct the cause; the backup is repeated within a minute");
+    }
+
+    @Override
+    public void close() {
+        closing.countDown();
+        Threads.join(thread, JOIN_POLL);
+    }
+}

@@ -1,0 +1,68 @@
+package io.arewealive.standalone.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.storage.log.BackupFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BackupDirectoryTest {
+
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Duration DAY = Duration.ofDays(1);
+
+    @TempDir
+    private Path path;
+
+    private static byte[] backup(long cluster) {
+        return new BackupFile("orders", new UUID(cluster << 32, 0), 1, 1, START, 1, 1, "test", Bytes.EMPTY)
+                .encode()
+                .array();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 7})
+    void deletesOnlyTheOldestBackupsOfTheSameCluster(int keep) throws IOException {
+        var directory = new BackupDirectory(path);
+        Path foreign = Files.writeString(path.resolve("orders-by-hand.backup"), "");
+        directory.add(backup(1), START, keep);
+        for (int day = 1; day <= 10; day++) {
+            directory.add(backup(2), START.plus(DAY.multipliedBy(day)), keep);
+        }
+
+        List<Integer> expected = IntStream.concat(IntStream.of(0), IntStream.rangeClosed(11 - keep, 10))
+                .boxed()
+                .toList();
+        assertEquals(
+                expected,
+                directory.list().stream()
+                        .map(each -> (int) Duration.between(START, each.time()).toDays())
+                        .toList());
+        assertTrue(Files.exists(foreign));
+    }
+
+    @Test
+    void isDueAfterTheIntervalAndAfterTheClockWasSetBack() throws IOException {
+        var directory = new BackupDirectory(path.resolve("new"));
+        assertTrue(directory.isDue(START, DAY));
+
+        directory.add(backup(1), START, 1);
+
+        assertFalse(directory.isDue(START.plus(DAY).minusSeconds(1), DAY));
+        assertTrue(directory.isDue(START.plus(DAY), DAY));
+        assertTrue(directory.isDue(START.minusSeconds(1), DAY));
+    }
+}
