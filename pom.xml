@@ -27,6 +27,7 @@
     <module>awa-snmp</module>
     <module>awa-standalone</module>
     <module>integrations</module>
+    <module>packaging</module>
     <module>samples</module>
   </modules>
 
@@ -601,6 +602,16 @@
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
           <version>3.22.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.vafer</groupId>
+          <artifactId>jdeb</artifactId>
+          <version>1.14</version>
+        </plugin>
+        <plugin>
+          <groupId>de.dentrassi.maven</groupId>
+          <artifactId>rpm</artifactId>
+          <version>1.12.0</version>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -10,6 +10,9 @@ awa() {
     init) # all names refer to the same host here
       shift
       if [ "$1" = --renew ]; then "$AWA" init "$@"; else "$AWA" init --name "$MACHINE" --host "$ADDRESS" "$@"; fi ;;
+    join-token) "$AWA" "$@" | tee "$MACHINES/join-token" ;;
+    join) # a reader copies the token
+      "$AWA" join "$2" --token "$(grep -Eo '[0-9a-f]{32}\.[0-9a-f]{32}' "$MACHINES/join-token")" --name "$MACHINE" --host "$ADDRESS" ;;
     server) # runs in the foreground; a reader continues in another terminal
       "$AWA" "$@" >server.log 2>&1 </dev/null &
       echo $! >>pids

@@ -28,7 +28,7 @@ class PagesIT {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    /** Pages whose commands are run on the cluster that install.md creates, in this order. */
+    /** Pages whose commands are run on the cluster that install-archive.md creates, in this order. */
     private static final List<String> OPERATION = List.of(
             "security.md",
             "troubleshooting.md",
@@ -120,8 +120,8 @@ class PagesIT {
     @Test
     void everyExampleIsRun() {
         Set<String> commands = new HashSet<>(OPERATION);
-        commands.addAll(
-                Set.of("README.md", "install.md", "two-nodes.md", "embedding.md", "jmx.md", "http.md", "snmp.md"));
+        commands.addAll(Set.of(
+                "README.md", "install-archive.md", "two-nodes.md", "embedding.md", "jmx.md", "http.md", "snmp.md"));
         Set<String> programs = new HashSet<>(SURROUNDINGS.keySet());
         programs.addAll(Set.of("README.md", "jmx.md", "http.md"));
 
@@ -145,9 +145,8 @@ class PagesIT {
         }
         Files.createSymbolicLink(machines.directory("db-1").resolve(distribution.getFileName()), distribution);
 
-        execute("install.md", "db-1");
-        machines.execute("db-1", "ssh db-3 mkdir -p orders && scp -p ~/orders/cluster.* db-3:orders/");
-        machines.execute("db-3", "cd ~/orders && awa init");
+        execute("install-archive.md", "db-1");
+        machines.execute("db-3", "mkdir -p ~/orders && cd ~/orders && awa join db-1:7800 --token TOKEN");
         execute("two-nodes.md", "db-3");
         awaitThreeOnline();
         for (String page : OPERATION) {

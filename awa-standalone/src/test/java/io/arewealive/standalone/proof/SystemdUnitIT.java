@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The security rating by systemd of the unit in docs/install.md. */
+/** The security rating by systemd of the unit in the packages. */
 class SystemdUnitIT {
 
-    private static final Path PAGE = Path.of("../docs/install.md");
+    private static final Path UNIT = Path.of("../packaging/src/root/usr/lib/systemd/system/awa.service");
     private static final Path SYSTEMD = Path.of("/usr/bin/systemd-analyze");
     private static final Pattern EXPOSURE = Pattern.compile("Overall exposure level for \\S+: ([0-9.]+)");
     private static final double MAX_EXPOSURE = 3;
@@ -25,7 +25,7 @@ class SystemdUnitIT {
     @Test
     void hasLowExposure() throws Exception {
         assumeTrue(Files.isExecutable(SYSTEMD), "systemd-analyze is not on this machine");
-        Path unit = Files.writeString(directory.resolve("awa.service"), Block.first(PAGE, "ini"));
+        Path unit = Files.copy(UNIT, directory.resolve("awa.service"));
 
         Box.Result rating = Launcher.run(
                 directory, List.of(SYSTEMD.toString(), "security", "--offline=true", "--no-pager", unit.toString()));
