@@ -66,6 +66,7 @@
             <configuration>
               <deb>[[buildDir]]/awa_[[version]]_all.deb</deb>
               <controlDir>${project.build.directory}/deb</controlDir>
+              <changesOut>[[buildDir]]/awa_[[version]]_all.changes</changesOut>
               <skipPOMs>false</skipPOMs>
               <attach>false</attach>
               <dataSet>
@@ -185,6 +186,11 @@
                 <entry>
                   <name>/usr/lib64/nagios/plugins/check_awa</name>
                   <file>${root}/usr/lib/nagios/plugins/check_awa</file>
+                  <mode>0755</mode>
+                </entry>
+                <entry>
+                  <name>/usr/lib64/nagios/plugins/trap_awa</name>
+                  <file>${root}/usr/lib/nagios/plugins/trap_awa</file>
                   <mode>0755</mode>
                 </entry>
                 <entry>

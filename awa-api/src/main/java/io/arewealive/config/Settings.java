@@ -15,7 +15,7 @@ public interface Settings extends Repeatable {
     /**
      * Changes a cluster-wide setting on all nodes, through the replicated log.
      *
-     * @param key a cluster-wide key
+     * @param key a cluster-wide setting, or one of SNMP or of the backup schedule, which then overrides the value of each node
      * @param value the new value; the empty text restores the default
      */
     Outcome set(CommandId commandId, String key, String value, Duration timeout);

@@ -5,6 +5,11 @@ import io.arewealive.core.security.InitRequest;
 import io.arewealive.core.security.JoinClient;
 import io.arewealive.core.security.JoinToken;
 import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.storage.log.KnownNodes;
+import io.arewealive.jmx.Server;
+import io.arewealive.standalone.system.Installation;
+import io.arewealive.status.ClusterStatus;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,6 +28,7 @@ import picocli.CommandLine.Parameters;
 final class JoinCommand implements Callable<Integer> {
 
     private static final int MAX_TOKEN_BYTES = 1_024;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Shell shell;
 
@@ -53,10 +59,34 @@ final class JoinCommand implements Callable<Integer> {
                         token.equals("-") ? TextFile.read(shell, token, MAX_TOKEN_BYTES, "a join token") : token));
         InitRequest request =
                 server.request(shell, Optional.empty(), false, Optional.empty(), Optional.of(peer.toString()));
+        if (server.isPackagedServer(shell)) {
+            KnownNodes.read(Installation.DATA).ifPresent(JoinCommand::refuse);
+        }
         shell.print(Init.join(request, client, server.settings(shell)));
         if (server.start(shell, "")) {
-            shell.print("see the cluster with: awa status");
+            requireJoined();
         }
         return Exit.DONE;
+    }
+
+    private static void refuse(KnownNodes known) {
+        throw new CommandFailed(
+                Exit.FAILED,
+                "nothing was changed: " + Installation.DATA + " has the data of node " + known.self()
+                        + " in a cluster named " + known.cluster()
+                        + ". To leave that cluster, run the following, which moves data and keys away, and then join again:\n  "
+                        + Installation.resetCommand());
+    }
+
+    private void requireJoined() {
+        try (Server started = shell.servers().of(Installation.DATA, TIMEOUT)) {
+            ClusterStatus status = started.status();
+            if (!status.synced() || !status.quorum()) {
+                throw new CommandFailed(
+                        Exit.FAILED,
+                        "the server runs, but has not joined yet, and continues to try; see why with: awa status");
+            }
+            shell.print(status.viewer() + " has joined; see the cluster with: awa status");
+        }
     }
 }

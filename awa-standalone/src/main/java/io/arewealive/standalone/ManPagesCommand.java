@@ -2,6 +2,8 @@ package io.arewealive.standalone;
 
 import io.arewealive.core.settings.Catalogue;
 import io.arewealive.core.settings.KeySpec;
+import io.arewealive.core.settings.SharedSettings;
+import io.arewealive.standalone.system.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,16 @@ final class ManPagesCommand implements Callable<Integer> {
             overview.addAll(List.of(".TP", "\\fB" + escape(pageName(command)) + "\\fP(1)", summary(command)));
             write(pageName(command), 1, page(command));
         }
+        overview.addAll(List.of(
+                ".SH FILES",
+                ".TP",
+                "/etc/awa",
+                "Settings and keys.",
+                ".TP",
+                Installation.DATA.toString(),
+                "The data of the server.",
+                ".SH EXIT STATUS",
+                "0 on success. All codes are listed in /usr/share/doc/awa/docs/commands.md."));
         write("awa", 1, overview);
         write("awa.properties", 5, settings());
         return Exit.DONE;
@@ -106,8 +118,10 @@ final class ManPagesCommand implements Callable<Integer> {
             page.addAll(List.of(
                     ".TP",
                     "\\fB" + escape(key.name()) + "\\fP",
-                    escape(key.description() + " Value: " + key.type().rule() + ". Default: " + key.defaultNote()
-                            + ".")));
+                    escape(key.description() + " Value: " + key.type().rule() + ". Default: " + key.defaultNote() + "."
+                            + (key.clusterWide() || SharedSettings.isShared(key.name())
+                                    ? " awa config set changes it for all nodes."
+                                    : ""))));
         }
         return page;
     }
@@ -127,7 +141,8 @@ final class ManPagesCommand implements Callable<Integer> {
                 .replace('\n', ' ')
                 .replace("\\", "\\e")
                 .replace("-", "\\-")
-                .replace("'", "\\(aq");
+                .replace("'", "\\(aq")
+                .replace("…", "...");
         return line.startsWith(".") ? "\\&" + line : line;
     }
 }

@@ -101,7 +101,8 @@ final class NewServerOptions {
         if (!Installation.startService()) {
             throw new CommandFailed(
                     Exit.FAILED,
-                    "the files are complete, but the service awa did not start; see why with: journalctl -u awa -n 20");
+                    "the files are complete, but the service awa did not start; see why with: journalctl -u awa -n 20"
+                            + "\n(if this host replaces a node of the same name, first run awa node delete NAME on another server)");
         }
         shell.print("started the service awa, which also starts after each boot");
         return true;

@@ -104,7 +104,6 @@ final class RestoreCommand implements Callable<Integer> {
 
     private void verify(Path file) throws IOException {
         Restoration restoration = read(file);
-        String content = describe(restoration);
         Path temporary = Files.createTempDirectory("awa-verify-");
         try {
             restoration.verify(temporary, Instant.now());
@@ -117,7 +116,7 @@ final class RestoreCommand implements Callable<Integer> {
                 }
             }
         }
-        shell.print(file + " can be restored: " + content);
+        shell.print(file + " can be restored: " + describe(restoration));
     }
 
     private static String describe(Restoration restoration) {
@@ -139,7 +138,10 @@ final class RestoreCommand implements Callable<Integer> {
                 "it is a new cluster (" + cluster + ") with " + own + " as its only voter, in " + directory,
                 "next: stop all running servers of the previous cluster; then start this one as " + own
                         + " with " + Installation.startCommand(directory)
-                        + ", and the others with their own empty data directories and --join"));
+                        + ", and the others with their own empty data directories and "
+                        + (directory.equals(Installation.DATA)
+                                ? "the command that this prints here: awa join-token create"
+                                : "--join")));
         if (Ownership.belongsToRoot(directory)) {
             said.add("the data directory belongs to root: if the server runs as another user, change the owner"
                     + " first, with chown -R USER "

@@ -11,6 +11,7 @@ import io.arewealive.node.Lifetime;
 import io.arewealive.standalone.logging.ServerErr;
 import io.arewealive.standalone.logging.StderrLog;
 import io.arewealive.standalone.system.FirstStartMarker;
+import io.arewealive.standalone.system.Installation;
 import io.arewealive.standalone.system.SystemdNotifier;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -167,6 +168,14 @@ final class RunServerCommand implements Callable<Integer> {
 
     private StartDecision askForStart(StartException none) {
         String unknown = "there is no data of a cluster node in " + dataDirectory();
+        if (Installation.of(shell.sources().get()).isPackage()
+                && dataDirectory().equals(Installation.DATA.toString())) {
+            throw new CommandFailed(
+                    none.reason().exitCode(),
+                    unknown
+                            + "; run awa join-token create on a running server, and the command that it prints here. If all servers have lost"
+                            + " their data, run awa restore FILE here, or start once with awa.first=true");
+        }
         if (noInput || !shell.terminal().canPrompt()) {
             throw new CommandFailed(
                     none.reason().exitCode(),

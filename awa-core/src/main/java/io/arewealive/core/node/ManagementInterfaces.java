@@ -140,7 +140,8 @@ final class ManagementInterfaces implements AutoCloseable {
                 }
                 return context;
             } catch (RuntimeException e) {
-                problems.add(FailureText.of(e));
+                LOG.warn("the management interface {} cannot be opened", face.name(), e);
+                problems.add(face.name() + " cannot be opened: " + FailureText.of(e));
             }
         }
         return previous;

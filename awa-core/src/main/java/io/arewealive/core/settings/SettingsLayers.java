@@ -141,7 +141,9 @@ final class SettingsLayers {
 
     private Optional<SettingsLayer> file(Path path) {
         Path home = sources.workingDirectory();
-        String shownAs = path.startsWith(home) ? home.relativize(path).toString() : path.toString();
+        String shownAs = path.startsWith(home) && home.getParent() != null
+                ? home.relativize(path).toString()
+                : path.toString();
         Optional<SettingsLayer> read = read(path, shownAs);
         read.ifPresent(layer -> {
             rejectUnknown(layer);

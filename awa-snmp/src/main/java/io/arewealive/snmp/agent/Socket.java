@@ -57,7 +57,8 @@ final class Socket extends UdpTransportMapping {
      * @param threads creates the thread of this socket
      */
     Socket(int port, ThreadFactory threads) throws IOException {
-        super(new UdpAddress(port));
+        super(new UdpAddress(
+                InetAddress.getLoopbackAddress(), port)); // without an address, it would resolve the name of this host
         this.maxInboundMessageSize = MAX_MESSAGE_BYTES;
         this.thread = threads.newThread(this::run);
         setAsyncMsgProcessingSupported(false);

@@ -17,6 +17,8 @@ public record Installation(boolean isPackage) {
     public static final Path DATA = Path.of("/var/lib/awa");
 
     private static final String HOME = "/usr/share/awa";
+    private static final String USER = "awa";
+    private static final Path NODE_SETTINGS = Path.of("/etc/awa/node.properties");
     private static final String SYSTEMCTL = "systemctl";
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
@@ -35,7 +37,24 @@ public record Installation(boolean isPackage) {
         if (!data.equals(DATA) || !hasSystemd()) {
             return "awa server --data " + data;
         }
-        return (Ownership.isRoot() ? "" : "sudo ") + SYSTEMCTL + " enable --now awa";
+        return Files.exists(NODE_SETTINGS)
+                ? asRoot(SYSTEMCTL + " enable --now awa")
+                : asRoot("awa init --cluster NAME") + " for a new cluster, or awa join for an existing one";
+    }
+
+    /** Returns a command that needs root, in the form for this user. The user of the service cannot use sudo. */
+    private static String asRoot(String command) {
+        if (Ownership.isRoot()) {
+            return command;
+        }
+        return USER.equals(System.getProperty("user.name")) ? "as root: " + command : "sudo " + command;
+    }
+
+    /** Returns the command after which the packaged server belongs to no cluster. It deletes nothing. */
+    public static String resetCommand() {
+        String former = DATA + ".old";
+        return asRoot("sh -c '" + SYSTEMCTL + " stop awa; mv -T --backup=numbered " + DATA + " " + former
+                + " && mv /etc/awa/cluster.* " + former + "'");
     }
 
     /** Returns whether systemd manages this machine, which is not the case in most containers. */

@@ -46,7 +46,12 @@ class OperationsIT {
         Files.writeString(cluster.box(1).directory().resolve("cluster.extra"), "added by the operator");
         append(cluster.box(1), "cluster.properties", "awa.backup.directory=backups");
         cluster.box(1).start("--first").awaitServing();
-        List<String> pasted = succeed(cluster.box(1), "join-token", "create")
+        List<String> pasted = succeed(
+                        cluster.box(2),
+                        "join-token",
+                        "create",
+                        "--data",
+                        cluster.box(1).data().toString())
                 .lines()
                 .skip(1)
                 .flatMap(line -> Stream.of(line.strip().split(" ", -1)))
