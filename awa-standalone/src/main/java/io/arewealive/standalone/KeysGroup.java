@@ -1,9 +1,17 @@
 package io.arewealive.standalone;
 
+import io.arewealive.core.security.ClusterKeys;
+import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.jmx.Server;
+import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** Manages the TLS keys of a running cluster. */
 @Command(name = "keys", description = "Manage the TLS keys of the cluster.", synopsisSubcommandLabel = "COMMAND")
@@ -17,7 +25,39 @@ final class KeysGroup extends Group {
 
     @Override
     List<Object> commands() {
-        return List.of(new RenewCommand(shell));
+        return List.of(new RenewCommand(shell), new CertificateCommand(shell));
+    }
+
+    @Command(
+            name = "certificate",
+            description = "Print the certificate that JMX and HTTP clients must trust, in PEM format.")
+    private static final class CertificateCommand implements Callable<Integer> {
+
+        private static final int LINE_LENGTH = 64;
+
+        private final Shell shell;
+
+        @Mixin
+        private ServerOptions serverOptions = new ServerOptions();
+
+        CertificateCommand(Shell shell) {
+            this.shell = shell;
+        }
+
+        @Override
+        public Integer call() throws CertificateEncodingException {
+            AwaConfig.Security security = ConfigGroup.read(shell, serverOptions).security();
+            Path file = security.keystore()
+                    .orElseThrow(() -> new CommandFailed(
+                            Exit.CONFIGURATION,
+                            "no keys are configured here; specify the server's configuration file with --config FILE"));
+            byte[] certificate = ClusterKeys.open(file, security.password().orElse(""), InstantSource.system())
+                    .presentedCertificate()
+                    .getEncoded();
+            String lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(certificate);
+            shell.print(List.of("-----BEGIN CERTIFICATE-----", lines, "-----END CERTIFICATE-----"));
+            return Exit.DONE;
+        }
     }
 
     @Command(

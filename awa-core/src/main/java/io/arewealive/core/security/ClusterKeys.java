@@ -178,7 +178,8 @@ public final class ClusterKeys {
         return new ClusterPart(file.toAbsolutePath().resolveSibling(".").normalize());
     }
 
-    synchronized X509Certificate presentedCertificate() {
+    /** Returns the certificate of the key that is in use. */
+    public synchronized X509Certificate presentedCertificate() {
         return presented(keys).certificate();
     }
 
