@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.StartException.Reason;
 import io.arewealive.core.settings.Catalogue;
 import io.arewealive.core.settings.KeySpec;
-import io.arewealive.standalone.proof.Block;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,8 +65,7 @@ class PageContentTest {
      */
     @Test
     void unitRestartsServerAfterTemporaryFailure() throws IOException {
-        List<String> unit =
-                Block.first(DOCS.resolve("install.md"), "ini").lines().toList();
+        List<String> unit = Files.readAllLines(Path.of("../packaging/src/root/usr/lib/systemd/system/awa.service"));
         String permanent = unit.stream()
                 .filter(line -> line.startsWith("RestartPreventExitStatus="))
                 .findFirst()

@@ -57,9 +57,12 @@ class RecordedInterfaceTest {
                 found.add(name + " " + each + (option.arity().max() > 0 ? " VALUE" : ""));
             }
         }
-        command.getCommandSpec()
-                .positionalParameters()
-                .forEach(each -> found.add(name + " parameter " + each.index() + ", " + each.arity()));
+        for (var each : command.getCommandSpec().positionalParameters()) {
+            found.add(name + " parameter " + each.index() + ", " + each.arity());
+            if (each.arity().toString().equals("0..1")) { // a parameter may become optional
+                found.add(name + " parameter " + each.index() + ", 1");
+            }
+        }
         command.getSubcommands().values().forEach(each -> addCommands(each, found));
     }
 

@@ -37,8 +37,8 @@ public final class InitException extends RuntimeException {
         BAD_INPUT(65),
         NOT_WRITABLE(73),
         NOT_YET(75),
-        NOT_PERMITTED(77),
-        INCOMPLETE(78);
+        INCOMPLETE(78),
+        NOT_PERMITTED(77);
 
         private final int exitCode;
 
