@@ -193,9 +193,7 @@ final class ConfigGroup extends Group {
             if (value.equals("-")) {
                 value = TextFile.read(shell(), value, MAX_VALUE_BYTES, "the value")
                         .replaceFirst("\\R\\z", "");
-            } else if (!value.isEmpty()
-                    && SharedSettings.isShared(key)
-                    && Catalogue.find(key).filter(KeySpec::secret).isPresent()) {
+            } else if (!value.isEmpty() && SharedSettings.isShared(key) && Catalogue.isSecret(key)) {
                 throw new CommandFailed(
                         Exit.USAGE,
                         key

@@ -57,7 +57,7 @@ final class RecoverCommand implements Callable<Integer> {
                             + survivor.version() + " of the table",
                     "its previous log is kept in " + former + "; it is no longer used",
                     "next: start this server as before (" + Installation.startCommand(directory)
-                            + "), then the others one by one; they" + " copy all data from it"));
+                            + "), then the others one by one; they copy all data from it"));
             return Exit.DONE;
         }
     }

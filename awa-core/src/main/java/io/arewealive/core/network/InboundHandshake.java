@@ -140,12 +140,13 @@ final class InboundHandshake {
     private boolean receive(Socket caller, ClusterKeys keys) throws Exception {
         caller.setSoTimeout(rules.timeoutMillis());
         byte[] first = caller.getInputStream().readNBytes(Integer.BYTES);
-        if (first.length == Integer.BYTES && ByteBuffer.wrap(first).getInt() == ExitNotice.MAGIC) {
+        int magic = first.length == Integer.BYTES ? ByteBuffer.wrap(first).getInt() : 0;
+        if (magic == ExitNotice.MAGIC) {
             rules.exitNoticeListener().accept(ExitNotice.read(new DataInputStream(caller.getInputStream())));
             Util.close(caller);
             return false;
         }
-        if (first.length == Integer.BYTES && ByteBuffer.wrap(first).getInt() == JoinServer.MAGIC) {
+        if (magic == JoinServer.MAGIC) {
             String from = caller.getInetAddress().getHostAddress();
             if (JoinServer.answer(caller, keys)) {
                 LOG.info("keys: sent the cluster's files to {}, which has a valid join token", from);

@@ -53,7 +53,8 @@ public final class Init {
     }
 
     /**
-     * Fetches the cluster's files from a running server, and creates the settings of this one. Existing settings are kept.
+     * Fetches the cluster's files from a running server, and creates the settings of this one. It replaces existing files of the same
+     * cluster, and keeps the name and address of this server.
      *
      * @param settings further lines for new settings of this server
      * @return what was done, for people, one line each

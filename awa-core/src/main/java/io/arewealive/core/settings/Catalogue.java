@@ -80,7 +80,8 @@ public final class Catalogue {
         return RETIRED.contains(key);
     }
 
-    static boolean isSecret(String key) {
+    /** Returns whether the value of a setting is masked wherever it is shown. */
+    public static boolean isSecret(String key) {
         return find(key).filter(KeySpec::secret).isPresent();
     }
 

@@ -27,7 +27,7 @@ final class RemoteStatus {
                 maintained ? Severity.INFO : Severity.WARNING,
                 self,
                 "the local server does not respond; " + source + " reports this status",
-                "check the end of its log, and whether its process hangs; if it has ended, start it with:" + " "
+                "check the end of its log, and whether its process hangs; if it has ended, start it with: "
                         + startCommand));
         problems.addAll(seen.problems());
         problems.sort(Comparator.comparing(Problem::severity)
