@@ -21,6 +21,7 @@ final class KeysCheck {
     private static final String SUBJECT = "keys";
     private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(60);
     private static final String RENEW = "renew them with: awa keys renew";
+    private static final String REPLACE = "create new keys and copy them to all nodes, as docs/security.md describes";
 
     private KeysCheck() {}
 
@@ -68,7 +69,7 @@ final class KeysCheck {
             found.add(Finding.fail(
                     SUBJECT,
                     file + " contains no private key that is valid now, " + date(now),
-                    early ? "correct this machine's clock: the keys were created later" : RENEW));
+                    early ? "correct this machine's clock: the keys were created later" : REPLACE));
         }
         for (KeyStatus entry : entries) {
             boolean used = presented.filter(entry::equals).isPresent();
