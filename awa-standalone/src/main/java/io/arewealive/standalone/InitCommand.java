@@ -3,9 +3,8 @@ package io.arewealive.standalone;
 import io.arewealive.core.security.Init;
 import io.arewealive.core.security.InitRequest;
 import io.arewealive.jmx.Server;
-import io.arewealive.standalone.system.FirstStartMarker;
 import io.arewealive.standalone.system.Installation;
-import java.io.IOException;
+import io.arewealive.standalone.system.StartMarker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -76,21 +75,13 @@ final class InitCommand implements Callable<Integer> {
         if (isNewCluster) {
             startCluster();
         } else if (!join.isEmpty()) {
-            server.start(shell, "");
+            server.start(shell, Optional.empty());
         }
         return Exit.DONE;
     }
 
     private void startCluster() throws InterruptedException {
-        if (server.isPackagedServer(shell)) {
-            try {
-                new FirstStartMarker(Installation.DATA).create();
-            } catch (IOException e) {
-                throw new CommandFailed(
-                        Exit.FAILED, "cannot write into " + Installation.DATA + " (" + e + "); reinstall the package");
-            }
-        }
-        if (server.start(shell, " --first")) {
+        if (server.start(shell, Optional.of(StartMarker.FIRST))) {
             try (Server started = shell.servers().of(Installation.DATA, TIMEOUT)) {
                 JoinTokenGroup.printNew(shell, started);
             }

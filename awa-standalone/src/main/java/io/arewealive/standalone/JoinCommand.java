@@ -8,8 +8,10 @@ import io.arewealive.core.settings.HostPort;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.system.Installation;
+import io.arewealive.standalone.system.StartMarker;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -42,6 +44,16 @@ final class JoinCommand implements Callable<Integer> {
             description = "The join token; - reads it from stdin.")
     private String token = "";
 
+    @Option(
+            names = "--witness",
+            description = "Join as a witness, which only votes: the third host for a pair of nodes.")
+    private boolean witness;
+
+    @Option(
+            names = "--replace",
+            description = "Permanently replace the offline node of this name; requires an empty data directory.")
+    private boolean replace;
+
     @Mixin
     private NewServerOptions server = new NewServerOptions();
 
@@ -62,8 +74,9 @@ final class JoinCommand implements Callable<Integer> {
         if (server.isPackagedServer(shell)) {
             KnownNodes.read(Installation.DATA).ifPresent(JoinCommand::refuse);
         }
-        shell.print(Init.join(request, client, server.settings(shell)));
-        if (server.start(shell, "")) {
+        Map<String, String> overrides = witness ? Map.of("awa.node.witness", "true") : Map.of();
+        shell.print(Init.join(request, client, server.settings(shell), overrides));
+        if (server.start(shell, replace ? Optional.of(StartMarker.REPLACE) : Optional.empty())) {
             requireJoined();
         }
         return Exit.DONE;
@@ -74,7 +87,7 @@ final class JoinCommand implements Callable<Integer> {
                 Exit.FAILED,
                 "nothing was changed: " + Installation.DATA + " has the data of node " + known.self()
                         + " in a cluster named " + known.cluster()
-                        + ". To leave that cluster, run the following, which moves data and keys away, and then join again:\n  "
+                        + ". To leave that cluster, or to replace that node, run the following as root, which moves data and keys away. Then join again:\n  "
                         + Installation.resetCommand());
     }
 

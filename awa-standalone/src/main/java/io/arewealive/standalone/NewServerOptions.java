@@ -4,6 +4,8 @@ import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.security.InitRequest;
 import io.arewealive.core.settings.Sources;
 import io.arewealive.standalone.system.Installation;
+import io.arewealive.standalone.system.StartMarker;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,15 +87,17 @@ final class NewServerOptions {
     /**
      * Starts the packaged server and returns true, or else prints the command that starts the server.
      *
-     * @param options the options that a server needs that is started by hand
+     * @param marker what applies to the first start only
      */
-    boolean start(Shell shell, String options) throws InterruptedException {
+    boolean start(Shell shell, Optional<StartMarker> marker) throws InterruptedException {
         if (!isPackagedServer(shell)) {
             Path files = directory(shell);
             String config = files.toString().isEmpty() ? "" : " --config " + files.resolve("node.properties");
-            shell.print("next, start this server: awa server" + config + options);
+            shell.print("next, start this server: awa server" + config
+                    + marker.map(once -> " " + once.option()).orElse(""));
             return false;
         }
+        mark(marker);
         if (noStart || !Installation.hasSystemd() || !Ownership.isRoot()) {
             shell.print("next, start this server: " + Installation.startCommand(Installation.DATA));
             return false;
@@ -102,9 +106,24 @@ final class NewServerOptions {
             throw new CommandFailed(
                     Exit.FAILED,
                     "the files are complete, but the service awa did not start; see why with: journalctl -u awa -n 20"
-                            + "\n(if this host replaces a node of the same name, first run awa node delete NAME on another server)");
+                            + "\n(if this host replaces an offline node of the same name, use the option --replace of awa join)");
         }
         shell.print("started the service awa, which also starts after each boot");
         return true;
+    }
+
+    /** Also deletes the markers of an earlier command whose server has never joined. */
+    private static void mark(Optional<StartMarker> marker) {
+        try {
+            StartMarker.deleteAll(Installation.DATA);
+            if (marker.isPresent()) {
+                marker.get().create(Installation.DATA);
+            }
+        } catch (IOException e) {
+            throw new CommandFailed(
+                    Exit.FAILED,
+                    "cannot write into " + Installation.DATA + " (" + e
+                            + "); run this command as root, or reinstall the package");
+        }
     }
 }

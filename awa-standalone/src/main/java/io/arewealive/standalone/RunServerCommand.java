@@ -10,8 +10,8 @@ import io.arewealive.core.node.Wording;
 import io.arewealive.node.Lifetime;
 import io.arewealive.standalone.logging.ServerErr;
 import io.arewealive.standalone.logging.StderrLog;
-import io.arewealive.standalone.system.FirstStartMarker;
 import io.arewealive.standalone.system.Installation;
+import io.arewealive.standalone.system.StartMarker;
 import io.arewealive.standalone.system.SystemdNotifier;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -146,7 +146,7 @@ final class RunServerCommand implements Callable<Integer> {
             if (e.reason() != Reason.NO_START_GIVEN) {
                 throw e;
             }
-            boolean isMarked = new FirstStartMarker(Path.of(dataDirectory())).exists();
+            boolean isMarked = StartMarker.FIRST.exists(Path.of(dataDirectory()));
             return builder(Optional.of(isMarked ? new StartDecision(Optional.empty()) : askForStart(e)))
                     .start();
         }
@@ -168,8 +168,7 @@ final class RunServerCommand implements Callable<Integer> {
 
     private StartDecision askForStart(StartException none) {
         String unknown = "there is no data of a cluster node in " + dataDirectory();
-        if (Installation.of(shell.sources().get()).isPackage()
-                && dataDirectory().equals(Installation.DATA.toString())) {
+        if (isPackagedServer()) {
             throw new CommandFailed(
                     none.reason().exitCode(),
                     unknown
@@ -204,6 +203,12 @@ final class RunServerCommand implements Callable<Integer> {
         return answer;
     }
 
+    private boolean isPackagedServer() {
+        Installation installation = Installation.of(shell.sources().get());
+        // The first condition spares other installations a second reading of the settings.
+        return installation.isPackage() && installation.isPackagedServer(Path.of(dataDirectory()));
+    }
+
     private String dataDirectory() {
         try {
             return new DataDirectoryFinder(shell.sources(), config).find(data).toString();
@@ -216,6 +221,13 @@ final class RunServerCommand implements Callable<Integer> {
         AwaBuilder builder = onlyOptions
                 ? Awa.builder().lifetime(Lifetime.PERMANENT).resource(Wording.class, Wording.COMMANDS)
                 : Awa.builder().standalone();
+        if (!onlyOptions && isPackagedServer()) {
+            builder.resource(
+                    Wording.class, Installation.of(shell.sources().get()).wording(Installation.DATA));
+            if (StartMarker.REPLACE.exists(Installation.DATA)) {
+                builder.set("awa.node.replace", "true", "awa join --replace");
+            }
+        }
         if (join.isEmpty()) {
             option(builder, "awa.first", first ? "true" : null, "--first");
         } else {

@@ -10,8 +10,9 @@ import io.arewealive.jmx.bean.Beans;
 import io.arewealive.standalone.control.ControlServer;
 import io.arewealive.standalone.logging.ServerErr;
 import io.arewealive.standalone.logging.StderrLog;
-import io.arewealive.standalone.system.FirstStartMarker;
+import io.arewealive.standalone.system.StartMarker;
 import io.arewealive.standalone.system.SystemdNotifier;
+import io.arewealive.standalone.text.CommandPlace;
 import io.arewealive.status.LocalState;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -46,6 +47,7 @@ final class RunningServer {
     private final SystemdNotifier systemd;
     private final Map<String, String> settings;
     private final Threads threads;
+    private boolean hasJoined;
 
     RunningServer(ServerErr stderr, Awa awa, SystemdNotifier systemd) {
         this.systemd = systemd;
@@ -75,7 +77,7 @@ final class RunningServer {
             stop.await(MAINTENANCE_INTERVAL, this::maintain);
             if (awa.refusal().isPresent()) {
                 stderr.say("awa: node " + setting("awa.node.name") + " ends, the cluster refuses it: "
-                        + awa.refusal().get());
+                        + CommandPlace.addTo(awa.refusal().get(), "another server"));
                 return StartException.Reason.REFUSED.exitCode();
             }
             PackageMoves moving = PackageMoves.of(awa);
@@ -98,12 +100,17 @@ final class RunningServer {
         if (state.isAlive()) {
             systemd.alive();
         }
-        if (state.phase() == LocalState.Phase.RUNNING && state.dataDirectory().isPresent()) {
-            try {
-                new FirstStartMarker(state.dataDirectory().get()).delete();
-            } catch (IOException e) {
-                // It has no effect in a directory that belongs to a cluster.
-            }
+        if (!hasJoined && state.phase() == LocalState.Phase.RUNNING) {
+            hasJoined = true;
+            state.dataDirectory().ifPresent(RunningServer::deleteStartMarkers);
+        }
+    }
+
+    private static void deleteStartMarkers(Path data) {
+        try {
+            StartMarker.deleteAll(data);
+        } catch (IOException e) {
+            // They have no effect in a directory that belongs to a cluster.
         }
     }
 

@@ -15,7 +15,7 @@ record Messages(UnaryOperator<String> wording) {
     static Messages of(AwaProvider.Plan plan) {
         Wording wording =
                 plan.resource(Wording.class).orElse(plan.standalone() ? Wording.COMMANDS : Wording.JAVA_CALLS);
-        return wording == Wording.COMMANDS ? UNCHANGED : new Messages(new EmbeddedWording());
+        return wording == Wording.COMMANDS ? UNCHANGED : new Messages(wording.translation());
     }
 
     Problem in(Problem problem) {

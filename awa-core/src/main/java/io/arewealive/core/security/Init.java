@@ -57,20 +57,22 @@ public final class Init {
      * cluster, and keeps the name and address of this server.
      *
      * @param settings further lines for new settings of this server
+     * @param overrides settings that are also written if this server has settings already
      * @return what was done, for people, one line each
      * @throws InitException if it fails; existing files are unchanged
      */
-    public static List<String> join(InitRequest request, JoinClient client, List<String> settings) {
+    public static List<String> join(
+            InitRequest request, JoinClient client, List<String> settings, Map<String, String> overrides) {
         var init = new Init(request, settings);
         init.makeDirectory();
         try {
-            return init.join(client);
+            return init.join(client, overrides);
         } finally {
             init.giveToOwner();
         }
     }
 
-    private List<String> join(JoinClient client) {
+    private List<String> join(JoinClient client, Map<String, String> overrides) {
         Map<String, byte[]> files = client.fetch();
         if (!files.keySet().containsAll(ClusterPart.ALL)) {
             throw new InitException(
@@ -87,7 +89,7 @@ public final class Init {
         List<String> report = new ArrayList<>();
         report.add("fetched the files of cluster " + cluster.clusterName() + " from " + client.address()
                 + ", keys valid until " + until());
-        report.addAll(node.writeForJoin(request));
+        report.addAll(node.writeForJoin(request, overrides));
         return report;
     }
 

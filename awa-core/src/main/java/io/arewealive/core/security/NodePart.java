@@ -8,6 +8,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The settings file of this server, which contains its name and addresses. */
@@ -35,11 +37,15 @@ final class NodePart {
             }
             return List.of("kept " + file);
         }
+        return create(request, Map.of());
+    }
+
+    private List<String> create(InitRequest request, Map<String, String> overrides) {
         String name = request.name().orElseGet(() -> OwnName.nodeOn(OwnName.ofThisMachine()));
         OwnAddress bind = bind(request);
         String host = request.host().orElse(bind.text());
         try {
-            PrivateFile.write(file, text(request, name, host, bind), PrivateFile.EVERYONE);
+            PrivateFile.write(file, text(request, name, host, bind, overrides), PrivateFile.EVERYONE);
         } catch (IOException e) {
             throw new InitException(
                     Reason.NOT_WRITABLE,
@@ -49,26 +55,40 @@ final class NodePart {
         return messages(request, name, host, bind);
     }
 
-    /** Writes the file, or keeps an existing one and replaces the nodes through which the server joins. */
-    List<String> writeForJoin(InitRequest request) {
+    /** Writes the file, or keeps an existing one and replaces the overrides and the nodes through which the server joins. */
+    List<String> writeForJoin(InitRequest request, Map<String, String> overrides) {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            return write(request);
+            return create(request, overrides);
         }
-        String join = "awa.join=" + request.join().orElseThrow();
+        Map<String, String> settings = new TreeMap<>(overrides);
+        settings.put("awa.join", request.join().orElseThrow());
+        String join = String.join(" and ", lines(settings));
         if (Files.isSymbolicLink(file)) {
             return List.of("kept " + file + ", which is a link; set " + join + " in it");
         }
         try {
             String kept = SmallFile.text(Files.readAllBytes(file))
                     .lines()
-                    .filter(line -> !line.matches("\\s*awa\\.(join|first)\\s*[=:].*"))
+                    .filter(line ->
+                            !settings.containsKey(key(line)) && !key(line).equals("awa.first"))
                     .collect(Collectors.joining("\n", "", "\n"));
-            PrivateFile.write(file, kept + join + "\n", Files.getPosixFilePermissions(file));
+            PrivateFile.write(
+                    file, kept + String.join("\n", lines(settings)) + "\n", Files.getPosixFilePermissions(file));
         } catch (IOException e) {
             throw new InitException(
                     Reason.NOT_WRITABLE, file + " cannot be changed (" + e + "); set " + join + " in it", e);
         }
         return List.of("kept the name and address in " + file + ", and set " + join);
+    }
+
+    private static String key(String line) {
+        return line.split("[=:]", 2)[0].strip();
+    }
+
+    private static List<String> lines(Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .map(setting -> setting.getKey() + "=" + setting.getValue())
+                .toList();
     }
 
     private List<String> messages(InitRequest request, String name, String host, OwnAddress bind) {
@@ -93,7 +113,7 @@ final class NodePart {
                 .orElseGet(() -> OwnAddress.choose(peers));
     }
 
-    private String text(InitRequest request, String name, String host, OwnAddress bind) {
+    private String text(InitRequest request, String name, String host, OwnAddress bind, Map<String, String> overrides) {
         List<String> lines = new ArrayList<>(List.of(
                 "# The settings of this server. Created by awa init and never overwritten; awa config rules lists all settings.",
                 "awa.node.name=" + name,
@@ -103,6 +123,7 @@ final class NodePart {
                 "awa.bind=" + bind.text()));
         request.port().ifPresent(port -> lines.add("awa.node.port=" + port));
         request.join().ifPresent(join -> lines.add("awa.join=" + join));
+        lines.addAll(lines(overrides));
         lines.addAll(furtherLines);
         return String.join("\n", lines) + "\n";
     }

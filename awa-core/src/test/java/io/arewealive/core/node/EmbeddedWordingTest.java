@@ -21,7 +21,7 @@ class EmbeddedWordingTest {
 
     /** The rules themselves, descriptions of settings, and the parts of {@code awa init} and {@code awa join}. */
     private static final Pattern NO_MESSAGES =
-            Pattern.compile("(EmbeddedWording|settings/\\w*Keys|NodePart|KeyRotation|JoinClient)\\.java");
+            Pattern.compile("(\\w+Wording|settings/\\w*Keys|NodePart|KeyRotation|JoinClient)\\.java");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """

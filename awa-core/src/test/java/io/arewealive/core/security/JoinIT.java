@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -70,6 +71,24 @@ class JoinIT {
     }
 
     @Test
+    void writesOverridesIntoNewAndExistingSettingsAndKeepsThemLater(@TempDir Path target) throws Exception {
+        JoinToken token = tokens.create(now.get().plusSeconds(60));
+
+        join(keys, token, target, Map.of("awa.node.witness", "false"));
+        assertEquals(List.of("awa.node.witness=false"), witnessLines(target));
+        join(keys, token, target, Map.of("awa.node.witness", "true"));
+        assertEquals(List.of("awa.node.witness=true"), witnessLines(target));
+        join(keys, token, target);
+        assertEquals(List.of("awa.node.witness=true"), witnessLines(target));
+    }
+
+    private static List<String> witnessLines(Path directory) throws IOException {
+        return Files.readAllLines(directory.resolve(NodePart.SETTINGS)).stream()
+                .filter(line -> line.contains("witness"))
+                .toList();
+    }
+
+    @Test
     void refusesWrongAndRevokedSecrets(@TempDir Path target) throws Exception {
         JoinToken token = tokens.create(now.get().plusSeconds(60));
         assertRefused(
@@ -121,11 +140,16 @@ class JoinIT {
     }
 
     private static void join(ClusterKeys server, JoinToken token, Path target) throws IOException {
+        join(server, token, target, Map.of());
+    }
+
+    private static void join(ClusterKeys server, JoinToken token, Path target, Map<String, String> overrides)
+            throws IOException {
         try (var listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             new Thread(() -> answerOnce(listening, server)).start();
             String address = "127.0.0.1:" + listening.getLocalPort();
             InitRequest request = InitRequest.parse("--dir", target.toString(), "--join", address);
-            Init.join(request, new JoinClient("127.0.0.1", listening.getLocalPort(), token), List.of());
+            Init.join(request, new JoinClient("127.0.0.1", listening.getLocalPort(), token), List.of(), overrides);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.arewealive.standalone.system;
 
 import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.node.Wording;
 import io.arewealive.core.settings.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,16 @@ public record Installation(boolean isPackage) {
         return new Installation(HOME.equals(sources.systemProperties().get("awa.home")));
     }
 
+    /** Returns whether this is the data directory of the server that the package installs. */
+    public boolean isPackagedServer(Path data) {
+        return isPackage && data.equals(DATA);
+    }
+
+    /** Returns the wording whose commands work for the server of a data directory. */
+    public Wording wording(Path data) {
+        return isPackagedServer(data) && hasSystemd() ? Wording.SERVICE_COMMANDS : Wording.COMMANDS;
+    }
+
     /** Returns the settings that the packaged server needs in addition to its name and address. */
     public static List<String> serverSettings() {
         return List.of("awa.data=" + DATA, "awa.backup.directory=/var/backups/awa");
@@ -47,14 +58,19 @@ public record Installation(boolean isPackage) {
         if (Ownership.isRoot()) {
             return command;
         }
-        return USER.equals(System.getProperty("user.name")) ? "as root: " + command : "sudo " + command;
+        return isServiceUser() ? command + " (as root)" : "sudo " + command;
     }
 
-    /** Returns the command after which the packaged server belongs to no cluster. It deletes nothing. */
+    private static boolean isServiceUser() {
+        return USER.equals(System.getProperty("user.name"));
+    }
+
+    /** Returns the command for root after which the packaged server belongs to no cluster. It deletes nothing. */
     public static String resetCommand() {
         String former = DATA + ".old";
-        return asRoot("sh -c '" + SYSTEMCTL + " stop awa; mv -T --backup=numbered " + DATA + " " + former
-                + " && mv /etc/awa/cluster.* " + former + "'");
+        return (Ownership.isRoot() || isServiceUser() ? "" : "sudo ") + "sh -c '" + SYSTEMCTL
+                + " stop awa; mv -T --backup=numbered " + DATA + " " + former + " && install -d -o " + USER + " -g "
+                + USER + " -m 750 " + DATA + " && mv /etc/awa/cluster.* " + former + "'";
     }
 
     /** Returns whether systemd manages this machine, which is not the case in most containers. */
