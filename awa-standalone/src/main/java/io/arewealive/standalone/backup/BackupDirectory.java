@@ -1,5 +1,6 @@
 package io.arewealive.standalone.backup;
 
+import java.util.Collections;
 import io.arewealive.core.storage.log.BackupFile;
 import io.arewealive.standalone.text.PrivateTextFile;
 import java.io.IOException;
@@ -26,6 +27,7 @@ public record BackupDirectory(Path path) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final Duration MIN_EARLY_PAUSE = Duration.ofMinutes(10);
     private static final Pattern NAME = Pattern.compile("(.+-[0-9a-f]{8})-(\\d{8}T\\d{6}Z)\\.backup");
 
     /**
@@ -70,10 +72,20 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /** Returns whether there is no backup from the last interval. One from the future, after a change of the clock, does not count. */
-    boolean isDue(Instant now, Duration interval) throws IOException {
+    /**
+     * Returns whether all backups are outdated. One from the future, after a change of the clock, does not count.
+     *
+     * @param bootstrap when the cluster was created
+     */
+    boolean isDue(Instant now, Duration interval, Instant bootstrap) throws IOException {
         return list().stream()
-                .noneMatch(each ->
-                        !each.time().isAfter(now) && each.time().plus(interval).isAfter(now));
+                .map(Stored::time)
+                .noneMatch(time -> !time.isAfter(now) && time.plus(pauseAfter(time, interval, bootstrap)).isAfter(now));
+    }
+
+    /** A new cluster is nearly empty and changes fast, so its next backup is due when it is twice as old as at the previous one. */
+    private static Duration pauseAfter(Instant backup, Duration interval, Instant bootstrap) {
+        Duration age = Duration.between(bootstrap, backup);
+        return Collections.min(List.of(interval, Collections.max(List.of(age, MIN_EARLY_PAUSE))));
     }
 }

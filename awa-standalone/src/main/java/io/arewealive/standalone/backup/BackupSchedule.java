@@ -4,6 +4,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.storage.log.BadBackupException;
 import io.arewealive.face.FaceContext;
 import io.arewealive.log.BackupOutcome;
+import io.arewealive.node.ChangesSince;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes a backup whenever the newest one is older than the interval. A failure is a problem in the status until a backup succeeds. */
+/** Writes a backup whenever the newest one is outdated. A failure is a problem in the status until a backup succeeds. */
 final class BackupSchedule implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
@@ -61,7 +62,7 @@ final class BackupSchedule implements AutoCloseable {
     private Optional<String> backUpIfDue() {
         try {
             Instant now = Instant.now();
-            if (!directory.isDue(now, interval)) {
+            if (!directory.isDue(now, interval, bootstrapTime())) {
                 return Optional.empty();
             }
             BackupOutcome outcome = context.awa().log().backup(TIMEOUT);
@@ -80,6 +81,14 @@ final class BackupSchedule implements AutoCloseable {
         } catch (OutOfMemoryError e) {
             return Optional.of("the heap is too small for a copy of all data; increase -Xmx in AWA_JAVA_OPTS");
         }
+    }
+
+    /** Returns the time of the first change of the node table. A cluster that has compacted that change is not new. */
+    private Instant bootstrapTime() {
+        return context.awa().nodes().changesSince(0, 1) instanceof ChangesSince.Changes first
+                        && !first.changes().isEmpty()
+                ? first.changes().get(0).time()
+                : Instant.EPOCH;
     }
 
     private Problem problem(String cause) {

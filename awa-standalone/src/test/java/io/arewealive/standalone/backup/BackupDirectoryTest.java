@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -54,15 +55,32 @@ class BackupDirectoryTest {
         assertTrue(Files.exists(foreign));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7})
+    void pausesOfNewClusterDoubleUpToTheInterval(int keep) throws IOException {
+        var directory = new BackupDirectory(path);
+        List<Integer> minutes = new ArrayList<>();
+
+        for (int minute = 0; minute <= 4_000; minute += 10) {
+            Instant now = START.plus(Duration.ofMinutes(minute));
+            if (directory.isDue(now, DAY, START)) {
+                directory.add(backup(1), now, keep);
+                minutes.add(minute);
+            }
+        }
+
+        assertEquals(List.of(0, 10, 20, 40, 80, 160, 320, 640, 1_280, 2_560, 4_000), minutes);
+    }
+
     @Test
     void isDueAfterTheIntervalAndAfterTheClockWasSetBack() throws IOException {
         var directory = new BackupDirectory(path.resolve("new"));
-        assertTrue(directory.isDue(START, DAY));
+        assertTrue(directory.isDue(START, DAY, Instant.EPOCH));
 
         directory.add(backup(1), START, 1);
 
-        assertFalse(directory.isDue(START.plus(DAY).minusSeconds(1), DAY));
-        assertTrue(directory.isDue(START.plus(DAY), DAY));
-        assertTrue(directory.isDue(START.minusSeconds(1), DAY));
+        assertFalse(directory.isDue(START.plus(DAY).minusSeconds(1), DAY, Instant.EPOCH));
+        assertTrue(directory.isDue(START.plus(DAY), DAY, Instant.EPOCH));
+        assertTrue(directory.isDue(START.minusSeconds(1), DAY, Instant.EPOCH));
     }
 }
