@@ -55,6 +55,14 @@ record Failure(int exitCode, String message, boolean isDefect) {
         return new Failure(Exit.FAILED, "unexpected error, please report it: " + failure, true);
     }
 
+    /** Returns the failure of a user who may only read. It names the command, whereas the server only knows the MBean. */
+    static Failure ofReadOnlyUser(String command) {
+        return new Failure(
+                Exit.NOT_ALLOWED,
+                "user " + System.getProperty("user.name", "") + " has only read access to this server; run " + command
+                        + " as root or as the user of the server");
+    }
+
     private static String text(Throwable failure) {
         return String.valueOf(failure.getMessage()).lines().map(Printable::of).collect(Collectors.joining("\n"));
     }

@@ -2,6 +2,7 @@ package io.arewealive.standalone;
 
 import io.arewealive.core.settings.Sources;
 import io.arewealive.standalone.control.JmxServers;
+import io.arewealive.standalone.control.ReadOnlyRefusal;
 import java.io.FileDescriptor;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -182,7 +183,10 @@ public final class Main implements Callable<Integer> {
     }
 
     private static int failed(Shell shell, Exception failure, ParseResult parsed) {
-        Failure shown = Failure.of(failure);
+        ParseResult command = subcommand(parsed);
+        Failure shown = ReadOnlyRefusal.isCauseOf(failure) && !command.hasMatchedOption("--at")
+                ? Failure.ofReadOnlyUser(command.commandSpec().qualifiedName())
+                : Failure.of(failure);
         shell.say("awa: " + shown.message());
         if (shown.isDefect()) {
             failure.printStackTrace(shell.err());
@@ -191,12 +195,15 @@ public final class Main implements Callable<Integer> {
     }
 
     private static int failed(ParseResult parsed, int code) {
+        return isStatus(subcommand(parsed).commandSpec()) ? Exit.STATUS_NOT_KNOWN : code;
+    }
+
+    private static ParseResult subcommand(ParseResult parsed) {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
             last = last.subcommand();
         }
-        boolean status = isStatus(last.commandSpec());
-        return status ? Exit.STATUS_NOT_KNOWN : code;
+        return last;
     }
 
     /** Returns whether the exit code of the command reports a state, so that failures need a code of their own. */

@@ -34,6 +34,7 @@ class OtherUsersIT {
             assertTrue(new JmxServers("").here().contains(box.data()));
             assertEquals(0, box.runInOwnProcess("kv", "set", "a", "b").code());
             assertOtherUserIsRejected(box);
+            assertGroupMayOnlyRead(box);
 
             assertEquals(0, box.stop());
             Box.Result recovered = box.runInOwnProcess("recover", "--force");
@@ -58,6 +59,16 @@ class OtherUsersIT {
                         + ": only user daemon and root may, and group daemon has read access; put sudo -u daemon before the command\n",
                 status.err());
         assertEquals(77, as(box.directory(), OTHER_USER, awa("kv", "get", "a")).code());
+    }
+
+    private static void assertGroupMayOnlyRead(Box box) {
+        List<String> words = new ArrayList<>(List.of("runuser", "-u", OTHER_USER, "-g", SERVICE, "--"));
+        words.addAll(Launcher.command("kv", "set", "a", "c"));
+        Box.Result write = Launcher.run(box.directory(), words);
+        assertEquals(77, write.code(), write::toString);
+        assertEquals(
+                "awa: user nobody has only read access to this server; run awa kv set as root or as the user of the server\n",
+                write.err());
     }
 
     private static void assertRootChecksPermissionsOfService(Box box) throws IOException {
