@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param lifetime how long the entry is kept
  * @param votes whether the node may become a voter
  * @param witness whether the node votes and runs nothing
- * @param claimed whether a process has ever used this id; an entry added by hand is unclaimed until its node joins
+ * @param claimed whether a process has ever used this id; an entry that was added by hand or restored is unclaimed until its node joins
  * @param pinned whether an operator set the address, which then overrides the one that the node reports
  */
 public record Node(
@@ -55,7 +55,7 @@ public record Node(
                     Column.flag("witness", "Whether the node votes and runs nothing.", Node::witness),
                     Column.flag(
                             "claimed",
-                            "Whether a process has ever used this id; false for an entry added by hand until its"
+                            "Whether a process has ever used this id; false for an added or restored entry until its"
                                     + " node joins.",
                             Node::claimed),
                     Column.flag(

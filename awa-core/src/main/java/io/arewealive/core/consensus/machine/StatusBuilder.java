@@ -153,7 +153,7 @@ final class StatusBuilder {
 
     private String reason(Node node, NodeState state, Optional<Peer> peer, Optional<NodeFacts> facts) {
         if (state == NodeState.UNKNOWN) {
-            return node.claimed() ? failureDecision(node.id()) : "added by hand, never seen";
+            return node.claimed() ? failureDecision(node.id()) : "added or restored, never seen";
         }
         if (state == NodeState.ONLINE) {
             return facts.filter(f -> f.pausedMillis()
