@@ -2,6 +2,7 @@ package io.arewealive.core.settings;
 
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.core.security.SecretCipher;
+import io.arewealive.text.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,10 @@ public final class SharedSettings {
 
     /** Paths are not shared: a node alone decides where it writes. */
     private static final Pattern KEYS = Pattern.compile("awa\\.snmp\\..*|awa\\.backup\\.(interval|keep)");
+
+    private static final String SNMP_BIND = "awa.snmp.bind";
+    private static final Pattern ADDRESS_OF_EVERY_HOST =
+            Pattern.compile("0\\.0\\.0\\.0|127(\\.\\d{1,3}){3}|localhost|::1?|\\[::1?]");
 
     private final AwaConfig own;
     private final Optional<SecretCipher> cipher;
@@ -43,6 +48,11 @@ public final class SharedSettings {
             return Optional.of(
                     key
                             + " is secret, and the cluster has no keys to encrypt it with; set it in the configuration file of each node");
+        }
+        if (key.equals(SNMP_BIND) && !ADDRESS_OF_EVERY_HOST.matcher(value).matches()) {
+            return Optional.of(
+                    key + ": not every host has the address " + Printable.of(value)
+                            + "; use 0.0.0.0, :: or a loopback address for all nodes, or set it in the configuration file of each node");
         }
         return problem(key, value).map(ConfigProblem::toString);
     }
