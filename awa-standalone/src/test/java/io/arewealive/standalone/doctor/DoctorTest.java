@@ -73,6 +73,18 @@ class DoctorTest {
     }
 
     @Test
+    void suggestsRenewalOnlyWhileTheKeysStillConnectTheNodes() {
+        Finding expiring =
+                KeysCheck.evaluate("f", List.of(key("key-1", 1)), NOON).get(0);
+        Finding expired =
+                KeysCheck.evaluate("f", List.of(key("key-1", -1)), NOON).get(0);
+
+        assertEquals("renew them with: awa keys renew", expiring.remedy());
+        assertEquals("f contains no private key that is valid now, 2026-11-27", expired.message());
+        assertEquals("create new keys and copy them to all nodes, as docs/security.md describes", expired.remedy());
+    }
+
+    @Test
     void blamesClockThatIsOlderThanKeys() {
         Finding first = KeysCheck.evaluate("f", List.of(key("key-1", 99)), LONG_AGO.minusSeconds(1))
                 .get(0);
