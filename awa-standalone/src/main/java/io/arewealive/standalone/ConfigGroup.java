@@ -5,7 +5,6 @@ import io.arewealive.command.Outcome;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
-import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.Catalogue;
@@ -21,7 +20,6 @@ import io.arewealive.text.TextTable;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -38,7 +36,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "config", description = "Show, check and set settings.", synopsisSubcommandLabel = "COMMAND")
 final class ConfigGroup extends Group {
 
-    private static final String KEYSTORE = "awa.security.keystore";
     private static final int MAX_VALUE_BYTES = 8_192;
 
     private final Shell shell;
@@ -149,20 +146,18 @@ final class ConfigGroup extends Group {
 
     /** Opens the keystore, as a server does before it starts. Nothing else that the settings refer to is tried. */
     private static void openKeys(AwaConfig config) {
-        config.security().keystore().ifPresent(file -> {
-            try {
-                ClusterKeys.open(file, config.security().password().orElse(""), InstantSource.system());
-            } catch (InitException e) {
-                throw new ConfigException(List.of(new ConfigProblem(
-                        KEYSTORE,
-                        config.settings().stream()
-                                .filter(setting -> setting.key().equals(KEYSTORE))
-                                .map(Setting::origin)
-                                .findFirst()
-                                .orElse(""),
-                        String.valueOf(e.getMessage()))));
-            }
-        });
+        try {
+            ServersKeys.of(config.security());
+        } catch (InitException e) {
+            throw new ConfigException(List.of(new ConfigProblem(
+                    ServersKeys.SETTING,
+                    config.settings().stream()
+                            .filter(setting -> setting.key().equals(ServersKeys.SETTING))
+                            .map(Setting::origin)
+                            .findFirst()
+                            .orElse(""),
+                    String.valueOf(e.getMessage()))));
+        }
     }
 
     @Command(

@@ -1,20 +1,15 @@
 package io.arewealive.standalone;
 
-import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.security.JoinToken;
 import io.arewealive.core.security.JoinTokens;
-import io.arewealive.core.settings.KeystoreSettings;
 import io.arewealive.jmx.Server;
 import io.arewealive.node.Node;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import jakarta.json.Json;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -67,25 +62,7 @@ final class JoinTokenGroup extends Group {
                         Exit.FAILED, "this server is not in a cluster yet; see why with: awa status"));
         Instant expiry = Instant.now().plus(lifetime).plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
         return new Invitation(
-                Node.address(self.host(), self.port()), tokens(server).create(expiry), expiry);
-    }
-
-    /** Returns the tokens beside the keys of the running server, wherever it was started. */
-    private static JoinTokens tokens(Server server) {
-        KeystoreSettings keystore = server.settings().effective().stream()
-                .filter(setting -> setting.key().equals("awa.security.keystore"))
-                .findFirst()
-                .map(setting -> KeystoreSettings.at(Path.of(setting.value())))
-                .orElseThrow(() -> new CommandFailed(
-                        Exit.CONFIGURATION, "this server has no keys; create them with awa init, and restart it"));
-        if (Files.exists(keystore.file()) && !Files.isReadable(keystore.file())) {
-            throw new CommandFailed(
-                    Exit.NOT_ALLOWED,
-                    "only root and the user of the server may read " + keystore.file()
-                            + "; put sudo before the command");
-        }
-        return new JoinTokens(
-                ClusterKeys.open(keystore.file(), keystore.password().orElse(""), InstantSource.system()));
+                Node.address(self.host(), self.port()), new JoinTokens(ServersKeys.of(server)).create(expiry), expiry);
     }
 
     private abstract static class LocalCommand extends ServerCommand {
@@ -144,7 +121,7 @@ final class JoinTokenGroup extends Group {
 
         @Override
         int execute(Server server) {
-            int revoked = tokens(server).revokeAll();
+            int revoked = new JoinTokens(ServersKeys.of(server)).revokeAll();
             shell().print(
                             printing().json()
                                     ? JsonText.pretty(Json.createObjectBuilder()

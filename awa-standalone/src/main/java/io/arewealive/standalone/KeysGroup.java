@@ -1,12 +1,9 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.security.ClusterKeys;
-import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.security.KeyRenewal;
 import io.arewealive.jmx.Server;
-import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -46,14 +43,12 @@ final class KeysGroup extends Group {
 
         @Override
         public Integer call() throws CertificateEncodingException {
-            AwaConfig.Security security = ConfigGroup.read(shell, serverOptions).security();
-            Path file = security.keystore()
+            ClusterKeys keys = ServersKeys.of(
+                            ConfigGroup.read(shell, serverOptions).security())
                     .orElseThrow(() -> new CommandFailed(
                             Exit.CONFIGURATION,
                             "no keys are configured here; specify the server's configuration file with --config FILE"));
-            byte[] certificate = ClusterKeys.open(file, security.password().orElse(""), InstantSource.system())
-                    .presentedCertificate()
-                    .getEncoded();
+            byte[] certificate = keys.presentedCertificate().getEncoded();
             String lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(certificate);
             shell.print(List.of("-----BEGIN CERTIFICATE-----", lines, "-----END CERTIFICATE-----"));
             return Exit.DONE;
@@ -73,7 +68,7 @@ final class KeysGroup extends Group {
 
         @Override
         void check() {
-            serverOptions().waitAtLeast(Duration.ofMinutes(3));
+            serverOptions().waitAtLeast(KeyRenewal.MAX_DURATION);
         }
 
         @Override

@@ -5,17 +5,18 @@ import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.settings.AwaConfig.Security;
 import io.arewealive.core.settings.ConfigLoader;
+import io.arewealive.core.settings.KeystoreSettings;
 import io.arewealive.core.storage.log.KnownNodes;
+import io.arewealive.jmx.Server;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/**
- * Opens the cluster's keys as a server that is started here would. If the settings are invalid, it reports the problems and uses the valid
- * ones.
- */
+/** Opens the cluster's keys for commands. */
 final class ServersKeys {
 
-    private static final String SETTING = "awa.security.keystore";
+    static final String SETTING = "awa.security.keystore";
 
     private final Shell shell;
     private final ServerOptions serverOptions;
@@ -25,8 +26,35 @@ final class ServersKeys {
         this.serverOptions = serverOptions;
     }
 
+    /** Returns the keys that the settings name; empty if they name none. */
+    static Optional<ClusterKeys> of(Security security) {
+        return security.keystore().map(file -> open(file, security.password()));
+    }
+
+    /** Returns the keys of a running server on this machine, wherever it was started. */
+    static ClusterKeys of(Server server) {
+        KeystoreSettings keystore = server.settings().effective().stream()
+                .filter(setting -> setting.key().equals(SETTING))
+                .findFirst()
+                .map(setting -> KeystoreSettings.at(Path.of(setting.value())))
+                .orElseThrow(() -> new CommandFailed(
+                        Exit.CONFIGURATION, "this server has no keys; create them with awa init, and restart it"));
+        if (Files.exists(keystore.file()) && !Files.isReadable(keystore.file())) {
+            throw new CommandFailed(
+                    Exit.NOT_ALLOWED,
+                    "only root and the user of the server may read " + keystore.file()
+                            + "; put sudo before the command");
+        }
+        return open(keystore.file(), keystore.password());
+    }
+
+    private static ClusterKeys open(Path file, Optional<String> password) {
+        return ClusterKeys.open(file, password.orElse(""), InstantSource.system());
+    }
+
     /**
-     * Returns the keys for queries to other nodes; empty if they do not use TLS.
+     * Returns the keys for queries to other nodes, as a server that is started here would open them; empty if the nodes do not use TLS. If
+     * the settings are invalid, it reports the problems and uses the valid ones.
      *
      * @throws CommandFailed if keys are required or configured, and cannot be opened; the message names the setting
      */
@@ -42,8 +70,7 @@ final class ServersKeys {
             return Optional.empty();
         }
         try {
-            return Optional.of(ClusterKeys.open(
-                    security.keystore().get(), security.password().orElse(""), InstantSource.system()));
+            return of(security);
         } catch (InitException e) {
             throw new CommandFailed(Exit.CONFIGURATION, SETTING + ": " + e.getMessage());
         }

@@ -7,7 +7,6 @@ import io.arewealive.core.security.KeyRenewal;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Failover;
 import io.arewealive.failover.LockAttempt;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Renews the keys of the cluster under a cluster-wide lock, so that two renewals cannot distribute different keys. */
@@ -15,13 +14,12 @@ record CoreKeyOperations(String cluster, Optional<KeyRenewal> renewal, Failover 
         implements CommandDispatcher.KeyOperations {
 
     private static final String LOCK = "awa.keys";
-    private static final Duration MAX_DURATION = Duration.ofMinutes(3);
 
     @Override
     public String renew() throws InterruptedException {
         KeyRenewal keys =
                 renewal.orElseThrow(() -> new RejectedException("this node has no key file (awa.security.keystore)"));
-        LockAttempt attempt = failover.attemptLock(LOCK, MAX_DURATION);
+        LockAttempt attempt = failover.attemptLock(LOCK, KeyRenewal.MAX_DURATION);
         try (ClusterLock lock = attempt.acquired().orElseThrow(() -> refusal(attempt))) {
             return keys.renew(cluster, lock::isHeld);
         } catch (InitException e) {
@@ -33,7 +31,7 @@ record CoreKeyOperations(String cluster, Optional<KeyRenewal> renewal, Failover 
         return new RejectedException("nothing was changed: "
                 + (attempt instanceof LockAttempt.Unavailable unavailable
                         ? unavailable.message()
-                        : "another renewal is running, or was interrupted less than " + MAX_DURATION.toMinutes()
-                                + " minutes ago; try again later"));
+                        : "another renewal is running, or was interrupted less than "
+                                + KeyRenewal.MAX_DURATION.toMinutes() + " minutes ago; try again later"));
     }
 }

@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
  */
 public final class KeyRenewal {
 
+    /** The longest time that a renewal may take. The lock against other renewals expires then. */
+    public static final Duration MAX_DURATION = Duration.ofMinutes(3);
+
     /** The request is a key file that the node is to use. An empty request asks whether it could replace its file. */
     private static final String TOPIC = "awa.keys";
 
