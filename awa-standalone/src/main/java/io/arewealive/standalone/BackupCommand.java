@@ -1,5 +1,6 @@
 package io.arewealive.standalone;
 
+import io.arewealive.core.base.files.PrivateFile;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.storage.log.BackupFile;
 import io.arewealive.core.storage.log.BadBackupException;
@@ -9,7 +10,6 @@ import io.arewealive.log.Log;
 import io.arewealive.show.FailureText;
 import io.arewealive.standalone.backup.BackupDownload;
 import io.arewealive.standalone.text.JsonText;
-import io.arewealive.standalone.text.PrivateTextFile;
 import jakarta.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +51,11 @@ final class BackupCommand extends ServerCommand {
         }
         FetchedBackup copied = fetchBackup(server.log());
         try {
-            PrivateTextFile.write(target, copied.file().array(), force);
+            if (force) {
+                PrivateFile.write(target, copied.file().array(), PrivateFile.OWNER);
+            } else {
+                PrivateFile.create(target, copied.file().array(), PrivateFile.OWNER);
+            }
         } catch (IOException e) {
             throw new CommandFailed(Exit.FAILED, "cannot write " + file + " (" + e + "); choose another file");
         }

@@ -1,6 +1,7 @@
 package io.arewealive.core.security;
 
 import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.base.files.PrivateFile;
 import io.arewealive.core.security.InitException.Reason;
 import io.arewealive.core.security.KeyFile.Entry;
 import java.io.IOException;

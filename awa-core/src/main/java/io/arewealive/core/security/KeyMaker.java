@@ -1,5 +1,6 @@
 package io.arewealive.core.security;
 
+import io.arewealive.core.base.files.PrivateFile;
 import io.arewealive.core.security.InitException.Reason;
 import io.arewealive.core.security.KeyFile.Entry;
 import java.io.IOException;

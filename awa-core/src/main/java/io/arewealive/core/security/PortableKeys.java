@@ -1,5 +1,6 @@
 package io.arewealive.core.security;
 
+import io.arewealive.core.base.files.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

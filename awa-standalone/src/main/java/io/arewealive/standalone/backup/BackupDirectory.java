@@ -1,8 +1,7 @@
 package io.arewealive.standalone.backup;
 
-import java.util.Collections;
+import io.arewealive.core.base.files.PrivateFile;
 import io.arewealive.core.storage.log.BackupFile;
-import io.arewealive.standalone.text.PrivateTextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ public record BackupDirectory(Path path) {
         BackupFile backup = BackupFile.read(content);
         String series = backup.cluster() + "-" + backup.clusterId().toString().substring(0, 8);
         Path file = Files.createDirectories(path).resolve(series + "-" + TIME.format(now) + ".backup");
-        PrivateTextFile.write(file, content, true);
+        PrivateFile.write(file, content, PrivateFile.OWNER);
         List<Stored> others = list().stream()
                 .filter(each -> each.series().equals(series) && !each.file().equals(file))
                 .toList();
@@ -80,7 +80,8 @@ public record BackupDirectory(Path path) {
     boolean isDue(Instant now, Duration interval, Instant bootstrap) throws IOException {
         return list().stream()
                 .map(Stored::time)
-                .noneMatch(time -> !time.isAfter(now) && time.plus(pauseAfter(time, interval, bootstrap)).isAfter(now));
+                .noneMatch(time -> !time.isAfter(now)
+                        && time.plus(pauseAfter(time, interval, bootstrap)).isAfter(now));
     }
 
     /** A new cluster is nearly empty and changes fast, so its next backup is due when it is twice as old as at the previous one. */

@@ -1,0 +1,101 @@
+package io.arewealive.core.base.files;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.UUID;
+
+/** Writes files atomically. They are on disk when the call returns, and their permissions never exceed the given mode. */
+public final class PrivateFile {
+
+    /** The mode of a file that only its owner can read. */
+    public static final Set<PosixFilePermission> OWNER = Set.copyOf(PosixFilePermissions.fromString("rw-------"));
+
+    /** The mode of a file that all users can read. */
+    public static final Set<PosixFilePermission> EVERYONE = Set.copyOf(PosixFilePermissions.fromString("rw-r--r--"));
+
+    private PrivateFile() {}
+
+    /** Creates or replaces a text file. */
+    public static void write(Path file, String text, Set<PosixFilePermission> mode) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8), mode);
+    }
+
+    /** Creates or replaces a file. */
+    public static void write(Path file, byte[] bytes, Set<PosixFilePermission> mode) throws IOException {
+        write(file, bytes, mode, true);
+    }
+
+    /**
+     * Creates a file.
+     *
+     * @throws FileAlreadyExistsException if it exists, also if another process has created it during this call
+     */
+    public static void create(Path file, byte[] bytes, Set<PosixFilePermission> mode) throws IOException {
+        write(file, bytes, mode, false);
+    }
+
+    private static void write(Path file, byte[] bytes, Set<PosixFilePermission> mode, boolean replace)
+            throws IOException {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory == null) {
+            throw new IOException(file + " is not a file");
+        }
+        boolean isPosix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
+        Path temporary = directory.resolve("." + file.getFileName() + "." + UUID.randomUUID() + ".tmp");
+        try {
+            fill(temporary, bytes, isPosix);
+            if (isPosix && !mode.equals(OWNER)) {
+                Files.setPosixFilePermissions(temporary, mode);
+            }
+            move(temporary, file, replace);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+        if (isPosix) {
+            try (var names = FileChannel.open(directory, StandardOpenOption.READ)) {
+                names.force(true);
+            }
+        }
+    }
+
+    /** Creates and opens the file in one step, so that the owner of the directory cannot put a link in its place. */
+    private static void fill(Path file, byte[] bytes, boolean isPosix) throws IOException {
+        FileAttribute<?>[] atFirst = isPosix
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(OWNER)}
+                : new FileAttribute<?>[0];
+        try (var channel =
+                FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), atFirst)) {
+            ByteBuffer rest = ByteBuffer.wrap(bytes);
+            while (rest.hasRemaining()) {
+                channel.write(rest);
+            }
+            channel.force(true);
+        }
+    }
+
+    private static void move(Path temporary, Path file, boolean replace) throws IOException {
+        if (replace) {
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            return;
+        }
+        try {
+            Files.createLink(file, temporary); // fails if the file exists by now, whereas a move would replace it
+        } catch (UnsupportedOperationException e) {
+            if (Files.exists(file)) {
+                throw new FileAlreadyExistsException(file.toString());
+            }
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+}
