@@ -5,22 +5,17 @@ import io.arewealive.core.node.Restoration;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ConfigLoader;
 import io.arewealive.core.storage.log.BackupFile;
-import io.arewealive.core.storage.log.BadBackupException;
-import io.arewealive.standalone.backup.BackupDirectory;
 import io.arewealive.standalone.system.Installation;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -72,7 +67,7 @@ final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (verify) {
-            verify(given == null ? newestScheduled() : given);
+            new BackupVerification(shell, config).run(Optional.ofNullable(given));
         } else if (given != null) {
             restore(given);
         } else {
@@ -81,60 +76,17 @@ final class RestoreCommand implements Callable<Integer> {
         return Exit.DONE;
     }
 
-    private Path newestScheduled() {
-        var plan = new LauncherPlan(config == null ? Map.of() : Map.of("awa.config", config.toString()));
-        Path directory = ConfigLoader.find(plan, shell.sources().get(), "awa.backup.directory")
-                .map(shell.sources().get().workingDirectory()::resolve)
-                .orElseThrow(() ->
-                        new CommandFailed(Exit.USAGE, "awa.backup.directory is not set here; specify the backup file"));
-        try {
-            return new BackupDirectory(directory)
-                    .list().stream()
-                            .reduce((older, newer) -> newer)
-                            .orElseThrow(() -> new CommandFailed(
-                                    Exit.BAD_INPUT,
-                                    directory + " contains no scheduled backup; see why with: awa status"))
-                            .file();
-        } catch (IOException e) {
-            throw new CommandFailed(
-                    Exit.BAD_INPUT,
-                    "cannot list " + directory + " (" + e + "); run this command as root or as the user of the server");
-        }
-    }
-
-    private void verify(Path file) throws IOException {
-        Restoration restoration = read(file);
-        Path temporary = Files.createTempDirectory("awa-verify-");
-        try {
-            restoration.verify(temporary, Instant.now());
-        } catch (BadBackupException e) {
-            throw new CommandFailed(Exit.BAD_INPUT, file + " cannot be restored: " + e.getMessage());
-        } finally {
-            try (Stream<Path> files = Files.walk(temporary)) {
-                for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(each);
-                }
-            }
-        }
-        shell.print(file + " can be restored: " + describe(restoration));
-    }
-
-    private static String describe(Restoration restoration) {
-        BackupFile backup = restoration.backup();
-        return "created " + backup.time() + " by cluster " + backup.cluster() + " at index " + backup.index() + ": "
-                + restoration.nodes() + " nodes, " + restoration.keys() + " keys";
-    }
-
     private void restore(Path file) {
         Path directory = new DataDirectoryFinder(shell.sources(), config).findNew(data, shell.servers());
-        Restoration restoration = read(file);
+        BackupInput input = BackupInput.read(shell, file);
+        Restoration restoration = input.restoration();
         BackupFile backup = restoration.backup();
         AwaConfig settings = settings(directory);
         requireSameCluster(file, backup, settings);
         String own = settings.identity().name();
         UUID cluster = restoration.into(directory, own, Instant.now());
         List<String> said = new ArrayList<>(List.of(
-                "restored " + file + ", " + describe(restoration),
+                "restored " + file + ", " + input.describe(),
                 "it is a new cluster (" + cluster + ") with " + own + " as its only voter, in " + directory,
                 "next: stop all running servers of the previous cluster; then start this one as " + own
                         + " with " + Installation.startCommand(directory)
@@ -148,23 +100,6 @@ final class RestoreCommand implements Callable<Integer> {
                     + directory);
         }
         shell.print(said);
-    }
-
-    private Restoration read(Path file) {
-        Path source = shell.sources().get().workingDirectory().resolve(file);
-        try {
-            if (Files.size(source) > BackupFile.MAX_BYTES) {
-                throw new CommandFailed(
-                        Exit.BAD_INPUT, file + " has " + Files.size(source) + " bytes and is not an AWA backup");
-            }
-            return Restoration.of(Files.readAllBytes(source));
-        } catch (NoSuchFileException e) {
-            throw new CommandFailed(Exit.BAD_INPUT, "no such file: " + file);
-        } catch (IOException e) {
-            throw new CommandFailed(Exit.BAD_INPUT, "cannot read " + file + ": " + e);
-        } catch (BadBackupException e) {
-            throw new CommandFailed(Exit.BAD_INPUT, file + " cannot be restored: " + e.getMessage());
-        }
     }
 
     private AwaConfig settings(Path directory) {

@@ -1,5 +1,6 @@
 package io.arewealive.standalone.demo;
 
+import io.arewealive.core.base.files.Directories;
 import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.jmx.Server;
 import io.arewealive.snmp.Mib;
@@ -7,7 +8,6 @@ import io.arewealive.standalone.control.NoServerException;
 import io.arewealive.standalone.control.Servers;
 import io.arewealive.status.ClusterStatus;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,12 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The servers of the demo in a temporary directory. Closing it stops all processes and deletes all files. */
 public final class DemoCluster implements AutoCloseable {
@@ -220,11 +218,9 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     private void deleteDirectory() {
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        } catch (IOException | UncheckedIOException e) {
+        try {
+            Directories.delete(directory);
+        } catch (IOException e) {
             throw new DemoException("cannot delete " + directory + ": " + e + "; delete it manually", e);
         }
     }

@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.database;
 
+import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.base.thread.AsyncLogger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,7 +63,7 @@ final class FileBackend implements StoreBackend {
             if (Files.notExists(present) && Files.exists(next)) {
                 Files.move(next, present);
             }
-            delete(next);
+            Directories.delete(next);
             boolean fresh = isEmpty(present);
             committedLogBytes = Long.MAX_VALUE;
             var opened = new Opened(open(present, fresh), fresh);
@@ -77,7 +78,7 @@ final class FileBackend implements StoreBackend {
     public Database createNew() throws SQLException {
         try {
             Hsql.release(next);
-            delete(next);
+            Directories.delete(next);
             return open(next, true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -98,7 +99,7 @@ final class FileBackend implements StoreBackend {
             if (keep) {
                 keepDamaged();
             } else {
-                delete(present);
+                Directories.delete(present);
             }
             Files.move(next, present);
         } catch (IOException e) {
@@ -215,7 +216,7 @@ final class FileBackend implements StoreBackend {
     private void keepDamaged() throws IOException {
         List<Path> kept = damaged();
         for (Path old : kept.subList(0, Math.max(0, kept.size() - MAX_DAMAGED + 1))) {
-            delete(old);
+            Directories.delete(old);
         }
         if (Files.exists(present)) {
             int number = kept.isEmpty() ? 1 : number(kept.get(kept.size() - 1)) + 1;
@@ -249,17 +250,6 @@ final class FileBackend implements StoreBackend {
         }
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.findAny().isEmpty();
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (Files.notExists(directory)) {
-            return;
-        }
-        try (Stream<Path> entries = Files.walk(directory)) {
-            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(entry);
-            }
         }
     }
 }
