@@ -231,6 +231,17 @@
                   <executable>${project.basedir}/src/test/run</executable>
                 </configuration>
               </execution>
+              <execution>
+                <id>container</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <executable>${project.basedir}/src/test/container</executable>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>

@@ -3,28 +3,6 @@
 prefix=awa-hosts-${work##*[!A-Za-z0-9]}
 hosts=(db-1 db-2 db-3)
 
-fail() {
-  echo "FAILED: $*" >&2
-  exit 1
-}
-
-# await WHAT COMMAND…: repeats the command until it succeeds, for up to two minutes.
-await() {
-  local what=$1 end=$((SECONDS + 120))
-  shift
-  until "$@" >"$work/last" 2>&1; do
-    ((SECONDS < end)) || fail "$what: $(cat "$work/last")"
-    sleep 0.3
-  done
-}
-
-# bootstrap DIRECTORY: creates a bare Debian, unless it exists.
-bootstrap() {
-  [ ! -e "$1/.complete" ] || return 0
-  debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus bookworm "$1" >"$work/debootstrap.log"
-  touch "$1/.complete"
-}
-
 # download_dependencies ROOT PACKAGE…: fills the cache of apt, because the hosts cannot reach a mirror.
 download_dependencies() {
   local root=$1
