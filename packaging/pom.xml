@@ -49,6 +49,8 @@
                 <argument>${project.basedir}/src/build/stage</argument>
                 <argument>${project.basedir}/../awa-standalone/target/awa</argument>
                 <argument>${project.build.directory}</argument>
+                <argument>${project.version}</argument>
+                <argument>${project.build.outputTimestamp}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -73,12 +75,16 @@
                 <data>
                   <type>directory</type>
                   <src>${root}</src>
-                  <excludes>**/bin/*,**/plugins/*</excludes>
+                  <excludes>**/bin/*,**/plugins/*,**/make-archive,**/copyright</excludes>
+                </data>
+                <data>
+                  <type>directory</type>
+                  <src>${project.build.directory}/deb-root</src>
                 </data>
                 <data>
                   <type>directory</type>
                   <src>${root}</src>
-                  <includes>**/bin/*,**/plugins/*</includes>
+                  <includes>**/bin/*,**/plugins/*,**/make-archive</includes>
                   <mapper>
                     <type>perm</type>
                     <filemode>755</filemode>

@@ -9,13 +9,23 @@ has_systemd() {
   [ -d /run/systemd/system ]
 }
 
+# invoke start|stop: on Debian, the operator's policy-rc.d may forbid it.
+invoke() {
+  if command -v deb-systemd-invoke >/dev/null; then deb-systemd-invoke "$1" awa.service; else systemctl "$1" awa.service; fi
+}
+
+# deb-systemd-invoke does not start a disabled service, but one that ran before an upgrade must run after it.
+start_again() {
+  if systemctl is-enabled --quiet awa.service; then invoke start; else systemctl start awa.service; fi
+}
+
 # A running JVM loads classes from its JAR files until it ends, so it must stop before they are replaced.
 stop_for_upgrade() {
   has_systemd || return 0
   case $(systemctl is-active awa.service) in
     active | activating)
       touch "$was_running"
-      systemctl stop awa.service
+      invoke stop
       ;;
   esac
 }
@@ -38,7 +48,7 @@ start_if_it_ran() {
   systemctl daemon-reload
   if [ -e "$was_running" ]; then
     rm "$was_running"
-    systemctl start awa.service || echo 'awa: the server did not start; see why with: journalctl -u awa -n 20' >&2
+    start_again || echo 'awa: the server did not start; see why with: journalctl -u awa -n 20' >&2
   elif [ ! -e /etc/awa/node.properties ]; then
     echo 'awa: create a cluster with "awa init --cluster NAME", or join one with "awa join"'
   elif ! systemctl is-enabled --quiet awa.service; then
@@ -47,7 +57,10 @@ start_if_it_ran() {
 }
 
 stop_for_removal() {
-  if has_systemd; then systemctl disable --quiet --now awa.service; fi
+  if has_systemd; then
+    invoke stop
+    systemctl --quiet disable awa.service
+  fi
   rm -rf /var/cache/awa
 }
 
