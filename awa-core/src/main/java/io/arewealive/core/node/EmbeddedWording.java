@@ -15,6 +15,7 @@ final class EmbeddedWording implements UnaryOperator<String> {
     /** In the order in which they are applied. Commands without a Java call, such as {@code awa recover}, remain. */
     private final List<Map.Entry<Pattern, String>> replacements = List.of(
             rule("awa server --witness --join " + VALUE, "witness().join(\"$1\")"),
+            rule(" --name node-2 --data node-2, and the same with node-3", ""),
             rule("awa server --join " + VALUE, "join(\"$1\")"),
             rule("; for awa server in AWA_JAVA_OPTS| \\(awa init --from\\)", ""),
             rule(" \\(hosts without the cluster's keys: awa join-token create\\)", ""),

@@ -55,7 +55,7 @@ final class RedundancyReport {
                     ? hint(
                             message + "; it listens on loopback, where other hosts cannot reach it",
                             "start two more nodes on this host with: awa server --join " + address()
-                                    + "; for other hosts it needs the cluster's keys (awa init) and an address in awa.bind")
+                                    + " --name node-2 --data node-2, and the same with node-3; for other hosts it needs the cluster's keys (awa init) and an address in awa.bind")
                     : hint(
                             message,
                             "start two more nodes, each on a host of its own, with: awa server --join " + address()
