@@ -320,7 +320,7 @@ abstract class AwaContract {
                         .orElseThrow();
             });
 
-            assertEquals("true", next(quorum));
+            awaiting().until(() -> quorum.contains("true")); // a loss that lasts is reported a second time, as an alert
             assertTrue(leadership.awaitLeadership(LIMIT));
             assertTrue(leadership.token().orElseThrow() > token);
             assertEquals(Optional.of("1"), store().getText("quorum/key"));
