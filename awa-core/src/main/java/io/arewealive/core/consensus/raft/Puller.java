@@ -6,12 +6,13 @@ import java.util.Optional;
 
 /**
  * Keeps a node up to date to which no leader sends entries. It sends one long poll at a time to a random reachable voter, or to any reachable
- * node if there is none. The next poll follows when the received entries are on disk, and so also reports that position. An upstream node that is
+ * node if no voter replies. The next poll follows when the received entries are on disk, and so also reports that position. An upstream node that is
  * late, lost or has not heard from a leader recently is replaced.
  *
  * <p>A voter also pulls while it finds no leader: a voter that was removed in its absence learns of that in this way.
  */
 final class Puller {
+    private static final int SELF_SUFFICIENT_VOTERS = 3;
 
     private final Replica replica;
     private final SnapshotReceiver snapshots;
@@ -23,8 +24,13 @@ final class Puller {
     private long deadline;
     private long retryAt;
     private long reportedIndex;
+    private Optional<NodeId> reportedTo = Optional.empty();
+    private long reportedAt;
     /** The number of consecutive upstream nodes that had not heard from a leader recently. */
     private int upstreamsWithoutLeader;
+
+    /** The number of consecutive upstream nodes that did not reply. */
+    private int silentUpstreams;
 
     Puller(Replica replica, SnapshotReceiver snapshots) {
         this.replica = replica;
@@ -39,9 +45,13 @@ final class Puller {
         return retryAt > replica.now ? retryAt : TimingNanos.NEVER;
     }
 
+    /** Sets the nodes to pull from. If another voter is among them, the upstream node is chosen again, so that the voters share the load. */
     void reachable(List<NodeId> nodes) {
+        Membership membership = replica.membership();
+        boolean hasNewVoter = nodes.stream()
+                .anyMatch(node -> membership.isVoter(node) && !node.equals(replica.self) && !reachable.contains(node));
         reachable = nodes.stream().filter(node -> !node.equals(replica.self)).toList();
-        if (upstream.isPresent() && !reachable.contains(upstream.get())) {
+        if (upstream.filter(node -> !reachable.contains(node) || hasNewVoter).isPresent()) {
             dropUpstream();
         }
     }
@@ -59,6 +69,7 @@ final class Puller {
 
     void tick() {
         if (waiting && replica.now >= deadline) {
+            silentUpstreams++;
             dropUpstream();
         }
     }
@@ -91,6 +102,7 @@ final class Puller {
         learnLeader(reply);
         if (expected) {
             waiting = false;
+            silentUpstreams = 0;
             checkUpstream(reply);
         }
         return true;
@@ -106,9 +118,19 @@ final class Puller {
             chooseUpstream();
             upstream.ifPresent(this::ask);
         }
-        if (replica.durableCommit() > reportedIndex) {
+        if (isPositionDue()) {
             reportToLeader();
         }
+    }
+
+    /**
+     * Returns whether the leader needs a new position at once. With few voters, writes wait for the disk of an observer. Otherwise the position
+     * only has to be exact enough for a promotion, which spares the leader a message from each observer for each entry.
+     */
+    private boolean isPositionDue() {
+        long progress = replica.durableCommit() - reportedIndex;
+        boolean isAwaited = reportedIndex == 0 || replica.membership().voters().size() < SELF_SUFFICIENT_VOTERS;
+        return progress > (isAwaited ? 0 : replica.timing.promoteWithin() / 2);
     }
 
     private void ask(NodeId node) {
@@ -124,11 +146,16 @@ final class Puller {
                         replica.durableCommit(),
                         snapshots.indexFrom(node),
                         snapshots.receivedFrom(node)));
-        reportToLeader();
+        if (!reportedTo.equals(replica.leader)
+                || replica.now - reportedAt >= replica.timingNanos.pullTimeout() + replica.timingNanos.electionMin()) {
+            reportToLeader();
+        }
     }
 
     private void reportToLeader() {
         reportedIndex = replica.durableCommit();
+        reportedTo = replica.leader;
+        reportedAt = replica.now;
         replica.leader
                 .filter(node -> !upstream.equals(Optional.of(node)))
                 .ifPresent(node -> replica.out.send(node, new RaftMessage.Position(replica.term(), reportedIndex)));
@@ -174,7 +201,7 @@ final class Puller {
                     .toList();
             List<NodeId> voters =
                     candidates.stream().filter(replica.membership()::isVoter).toList();
-            upstream = randomOf(voters.isEmpty() ? candidates : voters);
+            upstream = randomOf(silentUpstreams >= voters.size() ? candidates : voters);
         }
     }
 

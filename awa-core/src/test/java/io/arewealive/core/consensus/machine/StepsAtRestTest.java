@@ -29,7 +29,8 @@ class StepsAtRestTest {
         for (LocalCluster.Host host : cluster.hosts.values()) {
             String description = host.self.name() + " of " + count + ": " + host.stepCount + " steps, "
                     + host.snapshotCount + " snapshots";
-            int perNode = host == cluster.host(1) ? 6 : 2; // the leader also replies to the pull requests of the others
+            boolean votes = host.snapshot().status().voters().contains(host.self.name());
+            int perNode = votes ? 6 : 2; // voters also reply to the pull requests of the others
             assertTrue(host.stepCount <= (25L + (long) perNode * count) * SECONDS, description);
             assertTrue(host.snapshotCount <= SECONDS + 1, description);
         }
