@@ -12,7 +12,7 @@ public enum NodeState {
     OFFLINE,
     /** The node left gracefully. */
     LEFT,
-    /** The node is in the node table, but the reporting node has never heard from it since its own start. */
+    /** The node is in the node table, but the reporting node has learned nothing about it since its own start. */
     UNKNOWN;
 
     /** Returns the value in JSON and MBeans: {@code online suspect offline left unknown}. */

@@ -39,6 +39,9 @@ import java.util.OptionalLong;
  * @param reason why it is in this state: {@code process ended}, {@code unreachable}, {@code paused 7.2 s}, {@code flapping}, …; empty for
  *     an online node without anything to report
  * @param java the version of Java that it runs on
+ * @param reportedBy the node from which the reporting node has the state: the leader or, without a quorum, the node that observed it. Empty if
+ *     the reporting node monitors it itself, as in every cluster of up to six nodes
+ * @param reportedAt when the state was last confirmed by the node in {@code reportedBy}
  */
 public record NodeStatus(
         NodeId id,
@@ -59,7 +62,53 @@ public record NodeStatus(
         OptionalLong protocol,
         Optional<MaintenanceWindow> maintenance,
         String reason,
-        Optional<String> java) {
+        Optional<String> java,
+        Optional<String> reportedBy,
+        Optional<Instant> reportedAt) {
+    /** Creates the status of a node that the reporting node monitors itself. */
+    public NodeStatus(
+            NodeId id,
+            String name,
+            String host,
+            int port,
+            NodeState state,
+            Role role,
+            Lifetime lifetime,
+            OptionalLong version,
+            OptionalLong lag,
+            OptionalDouble latencyMillis,
+            OptionalDouble clockOffsetMillis,
+            Optional<Instant> lastSeen,
+            Instant since,
+            OptionalLong uptimeSeconds,
+            Optional<String> software,
+            OptionalLong protocol,
+            Optional<MaintenanceWindow> maintenance,
+            String reason,
+            Optional<String> java) {
+        this(
+                id,
+                name,
+                host,
+                port,
+                state,
+                role,
+                lifetime,
+                version,
+                lag,
+                latencyMillis,
+                clockOffsetMillis,
+                lastSeen,
+                since,
+                uptimeSeconds,
+                software,
+                protocol,
+                maintenance,
+                reason,
+                java,
+                Optional.empty(),
+                Optional.empty());
+    }
 
     /** Creates the status of a node whose version of Java is unknown. */
     public NodeStatus(
@@ -194,7 +243,15 @@ public record NodeStatus(
                             "Why the node is in this state, for example process ended or unreachable; empty if there"
                                     + " is nothing to report.",
                             NodeStatus::reason),
-                    Column.maybeText("java", "Version of Java that the node runs on.", NodeStatus::java)),
+                    Column.maybeText("java", "Version of Java that the node runs on.", NodeStatus::java),
+                    Column.maybeText(
+                            "reportedBy",
+                            "Node from which the state is known, if the reporting node does not monitor the node itself.",
+                            NodeStatus::reportedBy),
+                    Column.maybeTime(
+                            "reportedAt",
+                            "When the state was last confirmed by that other node.",
+                            NodeStatus::reportedAt)),
             NodeStatus::read);
 
     private static NodeStatus read(ColumnValues row) {
@@ -223,7 +280,9 @@ public record NodeStatus(
                                 row.maybeText("maintenance.author").orElse(""),
                                 row.maybeText("maintenance.reason").orElse(""))),
                 row.text("reason"),
-                row.maybeText("java"));
+                row.maybeText("java"),
+                row.maybeText("reportedBy"),
+                row.maybeTime("reportedAt"));
     }
 
     /**

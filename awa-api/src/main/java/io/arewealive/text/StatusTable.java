@@ -37,6 +37,7 @@ public final class StatusTable {
                     StatusTable::hasNotableOffset,
                     node -> Cell.of(millis(node.clockOffsetMillis(), "%+.1f ms"))),
             Heading.always("Since", "since"),
+            new Heading("Reported", StatusTable::hasDistantNodes, StatusTable::reported),
             new Heading("Up", any -> false, StatusTable::uptime),
             Heading.wide("Last seen", "lastSeen"),
             Heading.wide("Software", "software"),
@@ -207,6 +208,15 @@ public final class StatusTable {
         return seconds < 86_400
                 ? duration.toHours() + "h " + duration.toMinutesPart() + "m"
                 : duration.toDays() + "d " + duration.toHoursPart() + "h";
+    }
+
+    private static boolean hasDistantNodes(ClusterStatus status) {
+        return status.nodes().stream().anyMatch(node -> node.reportedBy().isPresent());
+    }
+
+    private static Cell reported(NodeStatus node) {
+        String time = node.reportedAt().map(at -> " at " + TextTable.time(at)).orElse("");
+        return Cell.of(node.reportedBy().map(name -> "by " + name + time).orElse(TextTable.UNKNOWN));
     }
 
     private static boolean hasMaintenance(ClusterStatus status) {

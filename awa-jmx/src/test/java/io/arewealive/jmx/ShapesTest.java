@@ -42,6 +42,8 @@ class ShapesTest {
                         "Software",
                         "Protocol",
                         "Java",
+                        "ReportedBy",
+                        "ReportedAt",
                         "MaintenanceUntil",
                         "MaintenanceSince",
                         "MaintenanceAuthor",

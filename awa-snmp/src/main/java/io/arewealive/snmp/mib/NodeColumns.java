@@ -34,7 +34,9 @@ final class NodeColumns {
                         Leaf.of(12, "awaNodeUptime", column("uptimeSeconds")),
                         Leaf.of(13, "awaNodeReason", column("reason")),
                         Leaf.of(14, "awaNodeMaintenanceUntil", column("maintenance.until")),
-                        Leaf.of(15, "awaNodeJava", column("java"))),
+                        Leaf.of(15, "awaNodeJava", column("java")),
+                        Leaf.of(16, "awaNodeReportedBy", column("reportedBy")),
+                        Leaf.of(17, "awaNodeReportedAt", column("reportedAt"))),
                 View::nodes);
     }
 

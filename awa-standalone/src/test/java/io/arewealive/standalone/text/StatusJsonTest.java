@@ -73,6 +73,8 @@ class StatusJsonTest {
                         "protocol",
                         "maintenance",
                         "java",
+                        "reportedBy",
+                        "reportedAt",
                         "execMode",
                         "reason"),
                 List.copyOf(JSON.getJsonArray("nodes").getJsonObject(0).keySet()));

@@ -95,6 +95,7 @@ class StatusTableTest {
                         "Latency",
                         "Offset",
                         "Since",
+                        "Reported",
                         "Up",
                         "Last seen",
                         "Software",

@@ -19,8 +19,11 @@ public final class Protocol {
     /** From this version on, a clean restart does not count as flapping. */
     public static final int STEADY_RESTARTS = 3;
 
+    /** From this version on, the nodes of a large cluster monitor only their neighbours. */
+    public static final int NEIGHBOURS = 4;
+
     /** The version of this software. */
-    public static final int VERSION = 3;
+    public static final int VERSION = 4;
 
     private Protocol() {}
 }

@@ -8,11 +8,13 @@ import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -27,11 +29,15 @@ import java.util.stream.Collectors;
  *       ended. A closed connection alone proves nothing.
  *   <li>Delays of this node itself, such as pauses or a lack of processor time, do not count as silence of others. For a while afterwards, all
  *       limits are extended by the delay (the idea of local health in Lifeguard, 2018).
+ *   <li>In a large cluster, silence counts only for the nodes that this one monitors. The states of the others are set with {@link #adopt}.
  * </ol>
  *
  * Called from the node's loop only.
  */
 public final class FailureDetector {
+
+    /** The reason why a permanent node is offline that left gracefully long ago. */
+    public static final String DID_NOT_RETURN = "left and did not return";
 
     /** The maximum extension of the limits, in multiples of {@code suspect}. */
     private static final int MAX_EXTENSION = 4;
@@ -44,7 +50,9 @@ public final class FailureDetector {
 
     private static final long EXTENSION_HALF_LIFE_NANOS = Duration.ofSeconds(2).toNanos();
 
-    private final Map<NodeId, Peer> peers = new TreeMap<>();
+    private final Map<NodeId, Peer> peers = new HashMap<>();
+    private final NavigableSet<NodeId> nodes = new TreeSet<>();
+    private final Set<NodeId> monitored = new TreeSet<>();
     private LivenessTiming timing;
     private long extensionNanos;
     private long extendedAtNanos;
@@ -60,33 +68,91 @@ public final class FailureDetector {
     }
 
     /**
-     * Sets the nodes to monitor and forgets all others.
+     * Sets the nodes of the cluster and forgets all others. New nodes are monitored.
      *
      * @param permanentByNode the nodes, each with whether it is expected to return after a graceful leave
      */
     public void monitor(Map<NodeId, Boolean> permanentByNode, Now now) {
         peers.keySet().retainAll(permanentByNode.keySet());
+        monitored.retainAll(permanentByNode.keySet());
+        nodes.retainAll(permanentByNode.keySet());
+        permanentByNode.keySet().stream().filter(id -> !peers.containsKey(id)).forEach(id -> {
+            nodes.add(id);
+            monitored.add(id);
+        });
         permanentByNode.forEach((id, permanent) -> peers.merge(
                 id, Peer.unknown(id, permanent, now.wallMillis()), (known, fresh) -> known.withPermanent(permanent)));
     }
 
-    /** Returns the state of a monitored node. */
+    /**
+     * Selects the nodes whose silence counts. Returns those that are expected to send messages and were not monitored before.
+     *
+     * @param graceNanos after how long their silence begins to count
+     */
+    public List<NodeId> monitorOnly(Set<NodeId> selected, Now now, long graceNanos) {
+        monitored.retainAll(selected);
+        List<NodeId> added = new ArrayList<>();
+        for (NodeId id : selected) {
+            Peer peer = peers.get(id);
+            if (peer != null && monitored.add(id) && peer.isExpected()) {
+                peers.put(id, peer.silentFrom(now.nanos() + graceNanos));
+                added.add(id);
+            }
+        }
+        return added;
+    }
+
+    /** Returns whether the silence of a node counts. */
+    public boolean isMonitored(NodeId id) {
+        return monitored.contains(id);
+    }
+
+    /** Returns the states of the nodes whose silence counts. */
+    public List<Peer> monitoredPeers() {
+        return peersOf(monitored);
+    }
+
+    private List<Peer> peersOf(Set<NodeId> ids) {
+        List<Peer> all = new ArrayList<>(ids.size());
+        for (NodeId id : ids) {
+            all.add(peers.get(id));
+        }
+        return all;
+    }
+
+    /** Sets the state of a node to what other nodes have observed. Its silence counts after one more {@code suspect} time. */
+    public Transition adopt(NodeId id, NodeState state, String reason, Now now) {
+        Peer before = peer(id).orElseThrow();
+        peers.put(
+                id,
+                before.closed(Peer.NOT_CLOSED)
+                        .silentFrom(now.nanos() + timing.suspect().toNanos())
+                        .in(state, reason, now.wallMillis()));
+        return new Transition(id, before.state(), state, reason);
+    }
+
+    /** Returns the ids of all other nodes, as a view that reflects later changes. */
+    public NavigableSet<NodeId> nodes() {
+        return Collections.unmodifiableNavigableSet(nodes);
+    }
+
+    /** Returns the state of a node. */
     public Optional<Peer> peer(NodeId id) {
         return Optional.ofNullable(peers.get(id));
     }
 
-    /** Returns whether a node is monitored and online. */
+    /** Returns whether a node is online. */
     public boolean isOnline(NodeId id) {
         Peer peer = peers.get(id);
         return peer != null && peer.state() == NodeState.ONLINE;
     }
 
-    /** Returns the states of all monitored nodes. */
+    /** Returns the states of all nodes. */
     public Collection<Peer> peers() {
-        return List.copyOf(peers.values());
+        return peersOf(nodes);
     }
 
-    /** Returns the monitored nodes in this state. */
+    /** Returns the nodes in this state. */
     public Set<NodeId> in(NodeState state) {
         return peers.values().stream()
                 .filter(peer -> peer.state() == state)
@@ -169,8 +235,8 @@ public final class FailureDetector {
             excuseSilence(now, lateNanos);
         }
         long extension = extension(now.nanos());
-        List<Peer> due = new ArrayList<>(); // nearly always empty: this runs in every step, for every node in the table
-        for (Peer peer : peers.values()) {
+        List<Peer> due = new ArrayList<>(); // nearly always empty: this runs in every step
+        for (Peer peer : monitoredPeers()) {
             if (isDue(peer, now, extension)) {
                 due.add(peer);
             }
@@ -184,7 +250,7 @@ public final class FailureDetector {
     public long deadlineNanos(long nowNanos) {
         long extension = extension(nowNanos);
         long first = Long.MAX_VALUE;
-        for (Peer peer : peers.values()) {
+        for (Peer peer : monitoredPeers()) {
             if (peer.isExpected()) {
                 long limit = limit(peer, extension);
                 first = first == Long.MAX_VALUE || limit - first < 0 ? limit : first;
@@ -196,14 +262,15 @@ public final class FailureDetector {
     private boolean isDue(Peer peer, Now now, long extension) {
         if (peer.state() == NodeState.LEFT) {
             return peer.permanent()
-                    && now.nanos() - peer.lastHeartbeatNanos() > LivenessTiming.LEFT_TOLERANCE.toNanos();
+                    && now.nanos() - peer.lastHeartbeatNanos() - peer.excusedNanos()
+                            > LivenessTiming.LEFT_TOLERANCE.toNanos();
         }
         return peer.isExpected() && now.nanos() - limit(peer, extension) >= 0;
     }
 
     private Transition escalate(Peer peer, Now now) {
         return switch (peer.state()) {
-            case LEFT -> move(peer, NodeState.OFFLINE, "left and did not return", now);
+            case LEFT -> move(peer, NodeState.OFFLINE, DID_NOT_RETURN, now);
             case ONLINE -> move(peer, NodeState.SUSPECT, "silent", now);
             default -> move(peer, NodeState.OFFLINE, "unreachable", now);
         };
@@ -221,7 +288,9 @@ public final class FailureDetector {
     }
 
     private void excuseSilence(Now now, long lateNanos) {
-        peers.replaceAll((id, peer) -> peer.isExpected() ? peer.withExcusedSilence(lateNanos, now.nanos()) : peer);
+        monitoredPeers().stream()
+                .filter(Peer::isExpected)
+                .forEach(peer -> peers.put(peer.id(), peer.withExcusedSilence(lateNanos, now.nanos())));
         long maxExtension = timing.suspect().toNanos() * MAX_EXTENSION;
         extensionNanos = Math.min(maxExtension, Math.max(extension(now.nanos()), lateNanos));
         extendedAtNanos = now.nanos();

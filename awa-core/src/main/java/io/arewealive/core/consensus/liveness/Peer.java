@@ -11,7 +11,7 @@ import io.arewealive.status.NodeState;
  * @param sinceMillis when the node entered this state, by the wall clock
  * @param incarnation the start of the node that was heard last; 0 if none
  * @param lastHeartbeatNanos when the node was last heard; meaningless if it never was
- * @param excusedNanos the part of the silence since then that does not count, because this node was delayed itself
+ * @param excusedNanos the part of the silence since then that does not count, because this node was delayed itself or did not monitor it
  * @param lastHeartbeatMillis when the node was last heard, by the wall clock; 0 if never
  * @param closedNanos when its connection was closed, if nothing was heard since; otherwise {@link #NOT_CLOSED}
  */
@@ -34,13 +34,37 @@ public record Peer(
         return new Peer(id, permanent, NodeState.UNKNOWN, "not heard yet", wallMillis, 0, 0, 0, 0, NOT_CLOSED);
     }
 
-    boolean isExpected() {
+    /** Returns whether messages of the node are expected: it is online or suspect. */
+    public boolean isExpected() {
         return state == NodeState.ONLINE || state == NodeState.SUSPECT;
     }
 
     /** Returns whether the connection was closed and nothing was heard since. */
     public boolean isClosed() {
         return closedNanos != NOT_CLOSED;
+    }
+
+    /** Returns whether a message of the node has arrived after this time. */
+    public boolean wasHeardAfter(long nanos) {
+        return lastHeartbeatMillis > 0 && lastHeartbeatNanos - nanos > 0;
+    }
+
+    /**
+     * Returns a copy whose silence counts from this time, which may be in the future. The incarnation is forgotten, because the node may have been
+     * restarted while it was not monitored.
+     */
+    Peer silentFrom(long nanos) {
+        return new Peer(
+                id,
+                permanent,
+                state,
+                reason,
+                sinceMillis,
+                0,
+                lastHeartbeatNanos,
+                nanos - lastHeartbeatNanos,
+                lastHeartbeatMillis,
+                closedNanos);
     }
 
     Peer withHeartbeat(long newIncarnation, long nanos, long wallMillis) {
@@ -84,7 +108,7 @@ public record Peer(
                 sinceMillis,
                 incarnation,
                 lastHeartbeatNanos,
-                Math.min(nowNanos - lastHeartbeatNanos, excusedNanos + nanos),
+                Math.max(excusedNanos, Math.min(nowNanos - lastHeartbeatNanos, excusedNanos + nanos)),
                 lastHeartbeatMillis,
                 isClosed() ? Math.min(nowNanos, closedNanos + nanos) : NOT_CLOSED);
     }

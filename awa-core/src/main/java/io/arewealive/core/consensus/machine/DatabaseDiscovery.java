@@ -57,6 +57,7 @@ final class DatabaseDiscovery {
         this.entries = new DiscoveryEntries(context, view, random);
         this.rules = new FormationRules(setup.recover(), !context.setup.join().isEmpty());
         this.selfFencing = new SelfFencing(context);
+        context.monitorsAllNodes = setup.recover(); // self-fencing needs replies from all nodes
         this.timeout = setup.timeout().apply(Map.of());
         this.nextNanos = context.now.nanos();
         context.isGone = view::isGone;

@@ -8,6 +8,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -23,6 +24,7 @@ import java.util.Set;
 final class GracefulLeave {
 
     private static final long REPEAT_NANOS = Duration.ofMillis(200).toNanos();
+    private static final long RECENT_CONTACT_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final MachineContext context;
     private final LeaderDuties duties;
@@ -62,7 +64,7 @@ final class GracefulLeave {
             done = true;
             warn();
             context.raft(new RaftInput.Stopping());
-            context.emit(new Effect.Broadcast(new Message.Left()));
+            announceLeft();
             context.emit(new Effect.LeaveDone(token));
         } else if (nextNanos - context.now.nanos() <= 0) {
             nextNanos = context.now.nanos() + REPEAT_NANOS;
@@ -109,6 +111,20 @@ final class GracefulLeave {
                     "this stop leaves the cluster without a quorum: " + left + " of " + voters.size()
                             + " voters remain, " + (voters.size() / 2 + 1)
                             + " are needed; writes are possible again when that many are running"));
+        }
+    }
+
+    /** In a large cluster, only the nodes that this one has been talking to are notified. The others learn it from the log. */
+    private void announceLeft() {
+        if (!context.isLargeCluster) {
+            context.emit(new Effect.Broadcast(new Message.Left()));
+            return;
+        }
+        for (NodeId node : context.liveness.nodes()) {
+            if (context.now.nanos() - context.lastSentNanos(node) < RECENT_CONTACT_NANOS
+                    || context.raft.leader().equals(Optional.of(node))) {
+                context.send(node, new Message.Left());
+            }
         }
     }
 

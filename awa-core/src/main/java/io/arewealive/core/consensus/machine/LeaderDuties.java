@@ -48,6 +48,7 @@ final class LeaderDuties {
     private final CommandSubmissions submissions;
     private final VoterSelection voterSelection;
     private final StaleVoters staleVoters;
+    private final FailureConfirmation confirmation;
     private final RandomGenerator random;
     private final Map<NodeId, CommandId> pendingCommands = new HashMap<>();
     private final Map<NodeId, CommandId> pendingStarts = new HashMap<>();
@@ -68,11 +69,16 @@ final class LeaderDuties {
     private record Leave(long incarnation, long sinceNanos) {}
 
     LeaderDuties(
-            MachineContext context, CommandSubmissions submissions, StaleVoters staleVoters, RandomGenerator random) {
+            MachineContext context,
+            CommandSubmissions submissions,
+            StaleVoters staleVoters,
+            FailureConfirmation confirmation,
+            RandomGenerator random) {
         this.context = context;
         this.submissions = submissions;
         this.voterSelection = new VoterSelection(context);
         this.staleVoters = staleVoters;
+        this.confirmation = confirmation;
         this.random = random;
         this.nextNanos = context.now.nanos();
         this.voterChangesPausedUntilNanos = context.now.nanos();
@@ -228,14 +234,18 @@ final class LeaderDuties {
         if (node.id().equals(context.self())) {
             return Optional.of(new Command.FailureDecision(node.id(), NodeState.ONLINE, ""));
         }
-        Optional<Peer> peer = context.liveness.peer(node.id());
-        if (peer.isEmpty()) {
-            return Optional.empty();
-        }
-        return switch (peer.get().state()) {
+        return context.liveness
+                .peer(node.id())
+                .flatMap(peer -> context.isLargeCluster
+                        ? confirmation.decide(peer, ownDecision(node, peer))
+                        : ownDecision(node, peer));
+    }
+
+    /** Returns the decision that follows from this leader's own observation. */
+    private Optional<Command.FailureDecision> ownDecision(Node node, Peer peer) {
+        return switch (peer.state()) {
             case ONLINE, OFFLINE, LEFT ->
-                Optional.of(new Command.FailureDecision(
-                        node.id(), peer.get().state(), peer.get().reason()));
+                Optional.of(new Command.FailureDecision(node.id(), peer.state(), peer.reason()));
             case SUSPECT -> Optional.empty();
             case UNKNOWN ->
                 node.claimed() && isSilentTooLong(node.id())

@@ -71,6 +71,8 @@ final class LogView {
             return OptionalLong.of(context.raft.applied());
         }
         NodeFacts facts = context.facts.get(id);
-        return facts == null ? OptionalLong.empty() : OptionalLong.of(facts.applied());
+        return facts == null || !context.liveness.isMonitored(id)
+                ? OptionalLong.empty()
+                : OptionalLong.of(facts.applied());
     }
 }

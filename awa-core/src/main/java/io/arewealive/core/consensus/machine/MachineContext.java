@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.liveness.FailureDetector;
+import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftRole;
@@ -11,6 +12,7 @@ import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Freshness;
 import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
@@ -18,6 +20,7 @@ import io.arewealive.event.EventType;
 import io.arewealive.maintenance.MaintenanceWindow;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +43,12 @@ final class MachineContext {
     NodeSetup setup;
     final FailureDetector liveness;
     final Map<NodeId, NodeFacts> facts = new TreeMap<>();
+    final Map<NodeId, FactsReceipt> factsReceipts = new HashMap<>();
     final Map<NodeId, RoundTrip> roundTrips = new TreeMap<>();
+
+    /** The latest observation of each node that neighbours have passed on since the quorum was lost. */
+    final Map<NodeId, MonitoringMessage.RelayedObservation> relayedObservations = new HashMap<>();
+
     final LocalEvents localEvents;
     final KeyExpiry keyExpiry = new KeyExpiry();
     final Freshness freshness = new Freshness();
@@ -66,6 +74,18 @@ final class MachineContext {
 
     /** The view without this node. */
     List<NodeId> otherNodes = List.of();
+    /** Whether this node monitors only its {@link Neighbours}. */
+    boolean isLargeCluster;
+
+    /** Whether this node has to monitor all others, however many there are. */
+    boolean monitorsAllNodes;
+
+    /** The nodes that receive heartbeats if the cluster is large. */
+    List<NodeId> selectedReceivers = List.of();
+
+    /** The last leader whose log this node has followed, and when that leader was last heard, by the wall clock. */
+    Optional<LeaderContact> leaderContact = Optional.empty();
+
     /** Nodes whose state changed, as observed by this node, while there was no quorum to confirm it. */
     final Set<NodeId> changedWithoutQuorum = new HashSet<>();
 
@@ -91,6 +111,11 @@ final class MachineContext {
 
     /** Latency and clock offset of a node, and when the request was sent that measured them. */
     record RoundTrip(double latencyMillis, double clockOffsetMillis, long sentNanos) {}
+
+    /** When the facts of a node were reported, and by how many changes its table was behind then. */
+    record FactsReceipt(long atNanos, long lag) {}
+
+    record LeaderContact(NodeId leader, long wallMillis) {}
 
     MachineContext(NodeSetup setup, ClusterState state, RaftView raft, FailureDetector liveness, Now now) {
         this.setup = setup;
@@ -223,6 +248,32 @@ final class MachineContext {
         return id.equals(self()) || liveness.isOnline(id);
     }
 
+    /** Returns whether the latest failure decision on a node is that it is online. */
+    boolean isOnlineInLog(NodeId id) {
+        return state.nodeCondition(id)
+                .filter(condition -> condition.state() == NodeState.ONLINE)
+                .isPresent();
+    }
+
+    /** Returns whether a message of a node has arrived within the time after which it would be suspect. */
+    boolean wasHeardRecently(Peer peer) {
+        return peer.wasHeardAfter(now.nanos() - tuning.liveness().suspect().toNanos());
+    }
+
+    /** Returns whether this node and the log disagree on whether a node is online. */
+    boolean differsFromLog(Peer peer) {
+        return peer.state() != NodeState.UNKNOWN && (peer.state() == NodeState.ONLINE) != isOnlineInLog(peer.id());
+    }
+
+    /** Returns by how many changes the table of another node is behind that of this one. */
+    long lagOf(NodeFacts reported) {
+        return Math.max(0, state.table().version() - reported.version());
+    }
+
+    List<NodeId> heartbeatReceivers() {
+        return isLargeCluster ? selectedReceivers : otherNodes;
+    }
+
     boolean isSynced() {
         return caughtUp && raft.quorum() && disk == DiskState.WORKS;
     }
@@ -287,7 +338,7 @@ final class MachineContext {
         return lastSentNanos.getOrDefault(node, startedNanos - LONG_AGO_NANOS);
     }
 
-    /** Sets the nodes of the network view, and forgets the send times of all others. */
+    /** Sets the nodes of the network view, and forgets the send times of the nodes that have left it. */
     void view(Set<NodeId> members) {
         view = members;
         otherNodes = members.stream().filter(node -> !node.equals(self())).toList();

@@ -11,6 +11,7 @@ import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.consensus.step.Now;
@@ -62,6 +63,7 @@ public final class NodeMachine {
     private final StatusBuilder statusBuilder;
     private final LogView logView;
     private final NodePresence presence;
+    private final LargeClusterMonitoring largeCluster;
     private final AlertTimers alertTimers;
     private final OwnRowUpdates ownRowUpdates;
     private final Replication replication;
@@ -98,7 +100,8 @@ public final class NodeMachine {
                 .filter(wait -> clusterId.isEmpty())
                 .map(wait -> new FirstNode(context, wait, random));
         this.staleVoters = new StaleVoters(context, statusPolling, recovered);
-        this.duties = new LeaderDuties(context, submissions, staleVoters, random);
+        var confirmation = new FailureConfirmation(context);
+        this.duties = new LeaderDuties(context, submissions, staleVoters, confirmation, random);
         this.admission = new Admission(context, submissions, duties);
         this.twoNodeQuorum = new TwoNodeQuorum(context, staleVoters);
         this.gracefulLeave = new GracefulLeave(context, duties, quorum);
@@ -111,6 +114,7 @@ public final class NodeMachine {
         this.statusBuilder = new StatusBuilder(context, quorum, problems);
         this.logView = new LogView(context);
         this.presence = new NodePresence(context, statusPolling, duties);
+        this.largeCluster = new LargeClusterMonitoring(context, statusPolling, presence, duties, confirmation);
         this.alertTimers = new AlertTimers(context, submissions, duties, presence);
         this.ownRowUpdates = new OwnRowUpdates(context, submissions, duties, problems);
         this.linearReads = new LinearReads(context, quorum);
@@ -163,6 +167,7 @@ public final class NodeMachine {
         context.liveness.tick(now, lateNanos).forEach(presence::stateChanged);
         context.raft(new RaftInput.Tick());
         stepRaft();
+        largeCluster.tick();
         twoNodeQuorum.tick();
         duties.tick();
         alertTimers.tick();
@@ -186,6 +191,7 @@ public final class NodeMachine {
         if (context.takeTableChanged()) {
             presence.updateMonitoredNodes();
         }
+        largeCluster.tick();
         presence.sendHeartbeats();
         replication.snapshot();
         databaseUpdates.tick();
@@ -196,6 +202,10 @@ public final class NodeMachine {
     private void updateFreshness() {
         if (context.isSynced()) {
             context.freshness.current(context.now.nanos());
+            context.leaderContact = context.raft
+                    .leader()
+                    .map(leader -> new MachineContext.LeaderContact(
+                            leader, context.now.wallMillis() - raft.leaderAge() / 1_000_000));
         }
     }
 
@@ -225,7 +235,7 @@ public final class NodeMachine {
         deadline = Math.min(deadline, Math.min(linearReads.deadlineNanos(), leaseExpiry.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(presence.deadlineNanos(), databaseUpdates.deadlineNanos()));
         deadline = Math.min(deadline, deferrableDeadlineNanos() + slackNanos());
-        deadline = Math.min(deadline, twoNodeQuorum.deadlineNanos());
+        deadline = Math.min(deadline, Math.min(twoNodeQuorum.deadlineNanos(), largeCluster.deadlineNanos()));
         deadline = Math.min(
                 deadline, discovery.map(DatabaseDiscovery::deadlineNanos).orElse(Long.MAX_VALUE));
         return context.inCluster
@@ -343,6 +353,7 @@ public final class NodeMachine {
         } else if (input instanceof Input.QueryOutcome ask) {
             context.emit(new Effect.CommandDone(ask.token(), submissions.outcomeOf(ask.commandId())));
         } else if (input instanceof Input.QueryStatus ask) {
+            largeCluster.refreshFacts(); // the leader answers this before the ping
             statusPolling.askAll(ask.token(), ask.timeoutNanos());
         } else if (input instanceof Input.TieBreakerAnswered witnessed) {
             twoNodeQuorum.answered(witnessed.request(), witnessed.answer());
@@ -438,6 +449,7 @@ public final class NodeMachine {
         staleVoters.resetForEpoch();
         twoNodeQuorum.resetForEpoch();
         presence.resetForEpoch();
+        largeCluster.resetForEpoch();
         databaseUpdates.resetForEpoch();
     }
 
@@ -457,6 +469,12 @@ public final class NodeMachine {
             factsFrom(from, beat.facts(), staleVoters.received(from, incarnation, beat.facts()));
         } else if (message instanceof Message.Ping ask) {
             context.send(from, statusPolling.answer(ask));
+            largeCluster.pinged(from);
+        } else if (message instanceof MonitoringMessage monitoring) {
+            if (monitoring instanceof MonitoringMessage.Report report) {
+                factsFrom(from, report.facts(), staleVoters.received(from, incarnation, report.facts()));
+            }
+            largeCluster.received(from, incarnation, monitoring);
         } else if (message instanceof Message.PingReply answer) {
             factsFrom(from, answer.facts(), staleVoters.answered(from, incarnation, answer));
             statusPolling.answered(from, answer);

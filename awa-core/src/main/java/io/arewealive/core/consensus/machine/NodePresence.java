@@ -1,7 +1,9 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.liveness.Transition;
 import io.arewealive.core.consensus.raft.RaftInput;
+import io.arewealive.core.consensus.state.NodeConditions;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
@@ -21,19 +23,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Tracks which nodes are present, as observed by this node, and passes changes on to the replicated log and the event stream. Also sends this
  * node's heartbeats. Called from the node's loop only.
  */
 final class NodePresence {
+    private static final long LASTING_LOSS_MILLIS = 10_000;
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
     private final LeaderDuties duties;
     private final Set<NodeId> suspectedNodes = new HashSet<>();
     private final DepartedNodes departedNodes = new DepartedNodes();
+    private Consumer<Transition> observationListener = transition -> {};
     private long transitionCount;
+    private long membershipChangeCount;
+    private Set<NodeId> reportedLost = Set.of();
     private boolean sendsHeartbeatsToAll;
     private OptionalLong catchUpIndex = OptionalLong.empty();
     private Optional<NodeId> catchUpSource = Optional.empty();
@@ -52,7 +59,7 @@ final class NodePresence {
             return now + every;
         }
         long oldest = now;
-        for (NodeId node : context.otherNodes) {
+        for (NodeId node : context.heartbeatReceivers()) {
             oldest = Math.min(oldest, context.lastSentNanos(node));
         }
         return sendsHeartbeatsToAll ? now : oldest + every;
@@ -63,9 +70,20 @@ final class NodePresence {
         return transitionCount;
     }
 
-    /** Handles a new network view. All nodes get a heartbeat in this step, because one of them may be new. */
+    /** Returns how often the network view and the node table have changed so far. */
+    long membershipChangeCount() {
+        return membershipChangeCount;
+    }
+
+    /** Sets the listener for the state changes that this node observes itself. */
+    void onObservation(Consumer<Transition> listener) {
+        observationListener = listener;
+    }
+
+    /** Handles a new network view. All receivers get a heartbeat in this step, because one of them may be new. */
     void viewChanged() {
         sendsHeartbeatsToAll = true;
+        membershipChangeCount++;
         reportReachable();
         if (departedNodes.viewChanged(context.view)) {
             reportLostNodes();
@@ -105,8 +123,11 @@ final class NodePresence {
 
     /** Handles facts that a node reports about itself. Those of the leader also determine how far this node has to catch up. */
     void factsReceived(NodeId from, NodeFacts facts) {
-        if (context.state.table().find(from).isPresent() && facts.differsFrom(context.facts.put(from, facts))) {
-            context.changed();
+        if (context.state.table().find(from).isPresent()) {
+            context.factsReceipts.put(from, new MachineContext.FactsReceipt(context.now.nanos(), context.lagOf(facts)));
+            if (facts.differsFrom(context.facts.put(from, facts))) {
+                context.changed();
+            }
         }
         if (context.raft.leader().filter(from::equals).isPresent()) {
             catchUpIndex = OptionalLong.of(facts.last());
@@ -142,13 +163,16 @@ final class NodePresence {
 
     /**
      * Handles a closed connection. This is only a hint: Raft is notified immediately, and the node is probed to find out whether its process has
-     * ended.
+     * ended. A distant node is left to its neighbours and the leader, unless it is a voter, from which this node may pull.
      */
     void connectionClosed(NodeId node) {
         if (departedNodes.connectionClosed(node)) {
             reportLostNodes();
         }
-        if (context.liveness.closed(node, context.now)) {
+        boolean matters = context.liveness.isMonitored(node)
+                || context.isLeader()
+                || context.raft.membership().isVoter(node);
+        if (matters && context.liveness.closed(node, context.now)) {
             suspect(node);
             statusPolling.ask(node);
             context.state
@@ -164,8 +188,35 @@ final class NodePresence {
         catchUpSource = Optional.empty();
     }
 
-    /** Handles a state change of a node. */
+    /** Handles a state change that this node has observed itself. */
     void stateChanged(Transition transition) {
+        record(transition);
+        if (transition.to() == NodeState.SUSPECT || transition.to() == NodeState.ONLINE) {
+            statusPolling.ask(transition.node());
+        }
+        if (transition.to() == NodeState.OFFLINE || transition.to() == NodeState.ONLINE) {
+            reportLostNodes();
+        }
+        reportReachable();
+        observationListener.accept(transition);
+    }
+
+    /** Handles a state change that other nodes have observed. Many may arrive together, so {@link #reportChanges} must follow. */
+    void stateReported(Transition transition) {
+        record(transition);
+
+        if (transition.to() == NodeState.ONLINE && context.liveness.isMonitored(transition.node())) {
+            statusPolling.ask(transition.node());
+        }
+    }
+
+    /** Passes reported state changes on to the channel and to Raft. */
+    void reportChanges() {
+        reportLostNodes();
+        reportReachable();
+    }
+
+    private void record(Transition transition) {
         transitionCount++;
         NodeId node = transition.node();
         if (!context.raft.quorum()) {
@@ -183,27 +234,39 @@ final class NodePresence {
                         "from", transition.from().word(),
                         "to", transition.to().word(),
                         "reason", transition.reason()));
-        if (transition.to() == NodeState.SUSPECT || transition.to() == NodeState.ONLINE) {
-            statusPolling.ask(node);
-        }
         if (transition.to() == NodeState.ONLINE) {
             clearSuspicion(node);
         } else {
             suspect(node);
         }
-        if (transition.to() == NodeState.OFFLINE || transition.to() == NodeState.ONLINE) {
-            reportLostNodes();
-        }
-        reportReachable();
         duties.runSoon();
         context.changedNow();
     }
 
     /** Reports to the channel which nodes must not be in its view. */
     private void reportLostNodes() {
-        Set<NodeId> lost = new HashSet<>(context.liveness.in(NodeState.OFFLINE));
-        lost.addAll(departedNodes.all());
-        context.emit(new Effect.SetSuspectedNodes(lost));
+        Set<NodeId> lost = new HashSet<>(departedNodes.all());
+        context.liveness.peers().stream().filter(this::isLost).forEach(peer -> lost.add(peer.id()));
+        if (!lost.equals(reportedLost)) {
+            reportedLost = lost;
+            context.emit(new Effect.SetSuspectedNodes(lost));
+        }
+    }
+
+    /**
+     * Returns whether to remove a node from the view. In a large cluster that is done only for certain or lasting losses: the return of a node
+     * takes a merge of views, whose load makes further nodes late on a busy machine. Most nodes there have no connection to a node that has left,
+     * and so cannot wait for its end.
+     */
+    private boolean isLost(Peer peer) {
+        if (!context.isLargeCluster) {
+            return peer.state() == NodeState.OFFLINE;
+        }
+        if (peer.state() != NodeState.OFFLINE || (context.raft.quorum() && context.isOnlineInLog(peer.id()))) {
+            return peer.state() == NodeState.LEFT;
+        }
+        return peer.reason().equals(NodeConditions.PROCESS_ENDED)
+                || Math.abs(context.now.wallMillis() - peer.sinceMillis()) > LASTING_LOSS_MILLIS;
     }
 
     private void suspect(NodeId node) {
@@ -225,9 +288,11 @@ final class NodePresence {
                 .isPresent();
     }
 
-    /** Reports to Raft from which nodes an observer may pull. */
+    /** Reports to Raft from which nodes an observer may pull: the online ones among the voters and the monitored nodes. */
     void reportReachable() {
-        Set<NodeId> online = new HashSet<>(context.liveness.in(NodeState.ONLINE));
+        Set<NodeId> online = new HashSet<>(context.raft.membership().voters());
+        context.liveness.monitoredPeers().forEach(peer -> online.add(peer.id()));
+        online.removeIf(node -> !context.liveness.isOnline(node));
         if (online.isEmpty()) {
             online.addAll(context.otherNodes);
         }
@@ -254,6 +319,8 @@ final class NodePresence {
             addresses.addAll(context.formerAddresses);
         }
         context.liveness.monitor(monitored, context.now);
+        membershipChangeCount++;
+        context.factsReceipts.keySet().retainAll(monitored.keySet());
         context.facts.keySet().retainAll(monitored.keySet());
         context.roundTrips.keySet().retainAll(monitored.keySet());
         suspectedNodes.stream()
@@ -276,7 +343,7 @@ final class NodePresence {
         }
         long enough = context.tuning.liveness().beat().toNanos() * 17 / 20;
         List<NodeId> due = new ArrayList<>();
-        for (NodeId node : context.otherNodes) {
+        for (NodeId node : context.heartbeatReceivers()) {
             if (sendsHeartbeatsToAll || context.now.nanos() - context.lastSentNanos(node) >= enough) {
                 due.add(node);
             }
@@ -290,7 +357,7 @@ final class NodePresence {
 
     /** Returns whether all present nodes are known to be healthy. Their next heartbeats then contain nothing urgent. */
     boolean areAllHealthy() {
-        for (NodeId node : context.otherNodes) {
+        for (NodeId node : context.heartbeatReceivers()) {
             if (!isHealthy(node)) {
                 return false;
             }

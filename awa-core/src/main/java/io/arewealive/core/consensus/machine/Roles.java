@@ -18,7 +18,9 @@ final class Roles {
         if (votes) {
             return isWitness(context, id) ? Role.WITNESS : Role.VOTER;
         }
-        boolean takesPart = id.equals(context.self()) ? context.inCluster : context.facts.containsKey(id);
+        boolean takesPart = id.equals(context.self())
+                ? context.inCluster
+                : context.facts.containsKey(id) || context.liveness.isOnline(id);
         return takesPart ? Role.OBSERVER : Role.NONE;
     }
 

@@ -103,10 +103,16 @@ final class StatusBuilder {
         Optional<Peer> peer = context.liveness.peer(id);
         NodeState state = peer.map(Peer::state).orElse(NodeState.UNKNOWN);
         Optional<NodeFacts> facts = Optional.ofNullable(context.facts.get(id));
-        Optional<MachineContext.RoundTrip> reach = state == NodeState.ONLINE || state == NodeState.SUSPECT
+        Optional<MachineContext.RoundTrip> reach = context.liveness.isMonitored(id)
+                        && peer.filter(Peer::isExpected).isPresent()
                 ? Optional.ofNullable(context.roundTrips.get(id))
                 : Optional.empty();
         OptionalLong version = optional(facts.map(NodeFacts::version));
+        boolean isDistant = !context.liveness.isMonitored(id);
+        Optional<MachineContext.FactsReceipt> receipt = Optional.ofNullable(context.factsReceipts.get(id));
+        long factsAgeMillis = receipt.map(each -> (context.now.nanos() - each.atNanos()) / 1_000_000)
+                .orElse(0L);
+        Optional<Source> source = isDistant && state != NodeState.UNKNOWN ? sourceOf(id) : Optional.empty();
         return new NodeStatus(
                 id,
                 node.name(),
@@ -116,19 +122,36 @@ final class StatusBuilder {
                 Roles.of(context, id),
                 node.lifetime(),
                 version,
-                version.isPresent()
-                        ? OptionalLong.of(Math.max(0, highest - version.getAsLong()))
-                        : OptionalLong.empty(),
+                optional(
+                        isDistant
+                                ? receipt.map(MachineContext.FactsReceipt::lag)
+                                : facts.map(f -> Math.max(0, highest - f.version()))),
                 reach.map(r -> OptionalDouble.of(r.latencyMillis())).orElseGet(OptionalDouble::empty),
                 reach.map(r -> OptionalDouble.of(r.clockOffsetMillis())).orElseGet(OptionalDouble::empty),
                 peer.filter(p -> p.lastHeartbeatMillis() > 0).map(p -> Instant.ofEpochMilli(p.lastHeartbeatMillis())),
                 since(id, state, peer.map(Peer::sinceMillis).orElse(startedMillis)),
-                state == NodeState.ONLINE ? optional(facts.map(f -> f.uptimeMillis() / 1000)) : OptionalLong.empty(),
+                state == NodeState.ONLINE
+                        ? optional(facts.map(f -> (f.uptimeMillis() + factsAgeMillis) / 1000))
+                        : OptionalLong.empty(),
                 facts.map(NodeFacts::software),
                 optional(facts.map(f -> (long) f.protocol())),
                 context.maintenance(id),
                 withFlapping(id, reason(node, state, peer, facts)),
-                facts.flatMap(each -> each.platform().java()));
+                facts.flatMap(each -> each.platform().java()),
+                source.map(each -> context.nameOf(each.node())),
+                source.flatMap(Source::time));
+    }
+
+    /** The node from which the state of a distant node comes, and the time at which that node last vouched for it. */
+    private record Source(NodeId node, Optional<Instant> time) {}
+
+    private Optional<Source> sourceOf(NodeId id) {
+        return Optional.ofNullable(context.relayedObservations.get(id))
+                .map(relayed -> new Source(
+                        relayed.observer(),
+                        Optional.of(relayed.stamp()).filter(stamp -> stamp > 0).map(Instant::ofEpochMilli)))
+                .or(() -> context.leaderContact.map(contact ->
+                        new Source(contact.leader(), Optional.of(Instant.ofEpochMilli(contact.wallMillis())))));
     }
 
     /**

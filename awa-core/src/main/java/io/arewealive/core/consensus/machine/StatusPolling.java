@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.liveness.Transition;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.NodeFacts;
@@ -18,14 +19,17 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Requests the status of other nodes: of all nodes for a client that wants the cluster status, of single nodes whose state is in doubt, and every
- * two seconds of up to 16 nodes in turn, so that latency and clock offset are always available. Called from the node's loop only.
+ * Requests the status of other nodes: of the monitored nodes and the voters for a client that wants the cluster status, of single nodes whose
+ * state is in doubt, and every two seconds of the monitored nodes, so that latency and clock offset are always available. Called from the node's loop only.
  */
 final class StatusPolling {
 
-    private static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
+    static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
+
+    /** If all nodes of a large cluster are monitored, this many are asked at a time, in turn. */
     private static final int MAX_PROBES = 16;
+
     private static final long TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
     private static final long RETENTION_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -51,17 +55,22 @@ final class StatusPolling {
         this.nextProbeNanos = context.now.nanos();
     }
 
-    /** Requests the status of all nodes for a client. */
+    /** Requests the status of the monitored nodes and the voters for a client. */
     void askAll(long token, long timeoutNanos) {
         Set<NodeId> open = new HashSet<>();
-        context.liveness.peers().forEach(peer -> {
+        context.liveness.peers().stream().filter(this::isAskedForStatus).forEach(peer -> {
             ask(peer.id());
-            if (isExpected(peer.state())) {
+            if (peer.isExpected()) {
                 open.add(peer.id());
             }
         });
         long now = context.now.nanos();
         rounds.add(new Round(token, now, now + timeoutNanos, context.totalDelayNanos(), open));
+    }
+
+    private boolean isAskedForStatus(Peer peer) {
+        return context.liveness.isMonitored(peer.id())
+                || context.raft.membership().isVoter(peer.id());
     }
 
     void ask(NodeId node) {
@@ -104,10 +113,8 @@ final class StatusPolling {
         List<Long> done = new ArrayList<>();
         rounds.removeIf(round -> {
             round.awaited()
-                    .removeIf(id -> context.liveness
-                            .peer(id)
-                            .filter(peer -> isExpected(peer.state()))
-                            .isEmpty());
+                    .removeIf(id ->
+                            context.liveness.peer(id).filter(Peer::isExpected).isEmpty());
             return isOver(round, transitions) && done.add(round.token());
         });
         return done;
@@ -148,12 +155,16 @@ final class StatusPolling {
         }
         nextProbeNanos = context.now.nanos() + PROBE_INTERVAL_NANOS;
         requests.values().removeIf(question -> context.now.nanos() - question.sentNanos() > RETENTION_NANOS);
-        List<NodeId> online = List.copyOf(context.liveness.in(NodeState.ONLINE));
-        int count = Math.min(online.size(), MAX_PROBES);
+        List<NodeId> probed = context.liveness.monitoredPeers().stream()
+                .filter(peer -> peer.state() == NodeState.ONLINE
+                        || (context.isLargeCluster && context.view.contains(peer.id())))
+                .map(Peer::id)
+                .toList();
+        int count = context.isLargeCluster ? probed.size() : Math.min(probed.size(), MAX_PROBES);
         for (int i = 0; i < count; i++) {
-            ask(online.get((nextProbed + i) % online.size()));
+            ask(probed.get((nextProbed + i) % probed.size()));
         }
-        nextProbed = online.isEmpty() ? 0 : (nextProbed + count) % online.size();
+        nextProbed = probed.isEmpty() ? 0 : (nextProbed + count) % probed.size();
     }
 
     long deadlineNanos() {
@@ -194,9 +205,5 @@ final class StatusPolling {
                 context.setup.storeRoom(),
                 context.tieBreaker,
                 Platform.CURRENT);
-    }
-
-    private static boolean isExpected(NodeState state) {
-        return state == NodeState.ONLINE || state == NodeState.SUSPECT;
     }
 }

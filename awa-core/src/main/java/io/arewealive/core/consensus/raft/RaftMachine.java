@@ -442,7 +442,8 @@ public final class RaftMachine {
         return replica.role == RaftRole.HALTED;
     }
 
-    private long leaderAge() {
+    /** Returns how long ago a leader with a quorum was last heard, in nanoseconds; negative if never. */
+    public long leaderAge() {
         return leadership.map(LeaderTerm::quorumAge).orElseGet(replica::leaderAge);
     }
 

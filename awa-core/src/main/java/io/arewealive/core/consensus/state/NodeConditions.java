@@ -35,6 +35,7 @@ public final class NodeConditions {
     public static final String PROCESS_ENDED = "process ended";
 
     private final Map<NodeId, AlertState> nodes = new TreeMap<>();
+    private long changeCount;
 
     /**
      * The state of a node according to the leader's latest failure decision.
@@ -77,6 +78,11 @@ public final class NodeConditions {
         return Optional.ofNullable(nodes.get(id)).map(AlertState::standing);
     }
 
+    /** Returns a number that increases with each decision that changes a state. It is not replicated. */
+    public long changeCount() {
+        return changeCount;
+    }
+
     public boolean isFlapping(NodeId id) {
         return flapping(id).flapping();
     }
@@ -109,6 +115,7 @@ public final class NodeConditions {
         if (from == to) {
             return List.of();
         }
+        changeCount++;
         boolean wasFlapping = isFlapping(subject.id());
         Flapping flapping = flapping(subject.id());
         boolean counts = from != NodeState.UNKNOWN && (from == NodeState.ONLINE || to == NodeState.ONLINE);

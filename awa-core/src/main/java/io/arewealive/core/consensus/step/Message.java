@@ -13,7 +13,24 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /** A message between nodes. The surrounding frame contains the sender, its cluster and its incarnation. */
-public sealed interface Message {
+public sealed interface Message
+        permits Message.InEpoch,
+                Message.Raft,
+                Message.Heartbeat,
+                Message.Ping,
+                Message.PingReply,
+                Message.Join,
+                Message.Bootstrap,
+                Message.JoinReply,
+                Message.Submit,
+                Message.SubmitReply,
+                Message.ReadIndexRequest,
+                Message.ReadIndexReply,
+                Message.Request,
+                Message.Reply,
+                Message.Leaving,
+                Message.Left,
+                MonitoringMessage {
 
     /** Returns the first version of the {@link Protocol} that supports this message. It is not sent to nodes that do not support it. */
     default int protocol() {
@@ -36,12 +53,12 @@ public sealed interface Message {
     /** A message of the Raft protocol. */
     record Raft(RaftMessage message) implements Message {}
 
-    /** The regular heartbeat to all nodes. */
+    /** The regular heartbeat to the nodes that monitor the sender. */
     record Heartbeat(NodeFacts facts) implements Message {}
 
     /**
-     * Checks whether a node is alive; it replies immediately. A negative number also requests the node's start history. Earlier versions
-     * reply to it as to any other.
+     * Checks whether a node is alive; it replies immediately, and sends heartbeats to the sender for some seconds. A negative number also
+     * requests the node's start history. Earlier versions reply to it as to any other.
      */
     record Ping(long number) implements Message {}
 
@@ -99,7 +116,7 @@ public sealed interface Message {
     /** A voter is about to stop and asks to be removed from the voters. */
     record Leaving() implements Message {}
 
-    /** Announces to all nodes that the sender has left gracefully. It is the last message. */
+    /** Announces that the sender has left gracefully. It is the last message. */
     record Left() implements Message {}
 
     /** Returns the epoch of this message. */

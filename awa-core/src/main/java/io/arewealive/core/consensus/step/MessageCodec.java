@@ -67,6 +67,8 @@ public final class MessageCodec {
             out.u8(16).i64(reply.number()).text(reply.refusal()).bytes(reply.body());
         } else if (message instanceof Message.Bootstrap founding) {
             founding.message().write(out.u8(11));
+        } else if (message instanceof MonitoringMessage monitoring) {
+            monitoring.write(out.u8(17));
         } else {
             throw new AssertionError("unhandled " + message);
         }
@@ -116,6 +118,7 @@ public final class MessageCodec {
             case 14 -> readAnswerWithStarts(in);
             case 15 -> new Message.Request(in.i64(), in.text(MAX_TEXT), in.bytes(Questions.MAX_BYTES));
             case 16 -> new Message.Reply(in.i64(), in.text(MAX_TEXT), in.bytes(Questions.MAX_BYTES));
+            case 17 -> MonitoringMessage.read(in);
             default -> throw new WireException("unknown message number " + number);
         };
     }

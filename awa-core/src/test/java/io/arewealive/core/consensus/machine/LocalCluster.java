@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.nodetable.TableEdit;
@@ -23,6 +24,8 @@ import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.LivenessTiming;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MessageCodec;
+import io.arewealive.core.consensus.step.MonitoringMessage;
+import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.consensus.step.TieBreakerAnswer;
@@ -99,8 +102,13 @@ final class LocalCluster {
     private static final UUID NO_CLUSTER = new UUID(0, 0);
 
     final Map<NodeId, Host> hosts = new LinkedHashMap<>();
-    private final Set<String> cuts = new HashSet<>();
-    private final Map<String, Long> lastArrival = new HashMap<>();
+    private final Set<Link> cuts = new HashSet<>();
+
+    /** The connections, in both directions. One exists as soon as either node has sent a message to the other. */
+    private final Set<Link> connections = new HashSet<>();
+
+    private boolean postponesViews;
+    private final Map<Link, Long> lastArrival = new HashMap<>();
     private final PriorityQueue<QueuedInput> queue = new PriorityQueue<>();
     private final PriorityQueue<TimedAction> actions = new PriorityQueue<>();
     private final Random random;
@@ -123,6 +131,9 @@ final class LocalCluster {
     /** The percentage of messages that are delayed. They also delay the later ones on the same connection. */
     int slowPercent;
 
+    /** Whether the messages of a connection stay in order even if none is delayed. */
+    boolean keepsOrder;
+
     /** The time that a disk needs for a write. Pending writes are lost if the process ends. With 0, writes complete immediately. */
     long syncNanos;
 
@@ -133,7 +144,10 @@ final class LocalCluster {
     Optional<SimDatabase> database = Optional.empty();
 
     RaftTiming raft = RAFT;
+    LivenessTiming liveness = LIVENESS;
     Supplier<Disk> disks = MemoryDisk::new;
+
+    private record Link(NodeId from, NodeId to) {}
 
     private record QueuedInput(long at, long number, NodeId to, Input input) implements Comparable<QueuedInput> {
         @Override
@@ -186,6 +200,9 @@ final class LocalCluster {
         /** Whether the node reports its previous starts. Earlier versions of AWA do not. */
         boolean reportsStarts = true;
 
+        /** The protocol version that the node reports. Before {@link Protocol#NEIGHBOURS}, it sends its heartbeats to all nodes. */
+        int protocol = Protocol.VERSION;
+
         Optional<NodeMachine> machine = Optional.empty();
         Optional<FileLog> log = Optional.empty();
         Optional<NodeSnapshot> published = Optional.empty();
@@ -207,6 +224,7 @@ final class LocalCluster {
         final List<Effect> stalledEffects = new ArrayList<>();
         final List<Input> mailbox = new ArrayList<>();
         long stepCount;
+        long messageCount;
         long snapshotCount;
         boolean diskHangs;
         /** The database accepts writes but never confirms them. */
@@ -360,7 +378,7 @@ final class LocalCluster {
         host.log = Optional.of(log);
         host.starts = host.starts.next(incarnationBits.nextInt());
         RecoveredState recovered = log.recovered();
-        var tuning = new Tuning(LIVENESS, raft, 3, Map.of());
+        var tuning = new Tuning(liveness, raft, 3, Map.of());
         var setup = new NodeSetup(
                         host.self,
                         "test",
@@ -399,6 +417,8 @@ final class LocalCluster {
         host.diskStalled = false;
         queue.removeIf(queued -> queued.to().equals(host.id) || isPingReplyOf(host, queued.input()));
         hosts.values().stream()
+                .filter(other -> connections.remove(new Link(host.id, other.id))
+                        && connections.remove(new Link(other.id, host.id)))
                 .filter(other -> other.isUp() && connected(host.id, other.id))
                 .forEach(other -> queue.add(new QueuedInput(
                         nanos + CLOSE_DELAY_NANOS, ++lastNumber, other.id, new Input.ConnectionClosed(host.id))));
@@ -431,15 +451,30 @@ final class LocalCluster {
     }
 
     void cut(int a, int b) {
-        cuts.add(a + "-" + b);
-        cuts.add(b + "-" + a);
+        cuts.add(new Link(id(a), id(b)));
+        cuts.add(new Link(id(b), id(a)));
         updateViews();
     }
 
     /** Drops all messages in one direction. */
     void cutOneWay(int from, int to) {
-        cuts.add(from + "-" + to);
+        cuts.add(new Link(id(from), id(to)));
         updateViews();
+    }
+
+    /** Makes several changes at once, with a single change of the views. */
+    void together(Runnable changes) {
+        postponesViews = true;
+        changes.run();
+        postponesViews = false;
+        updateViews();
+    }
+
+    /** Returns the number of connections of a node. */
+    long connectionCount(int number) {
+        return hosts.keySet().stream()
+                .filter(other -> connections.contains(new Link(id(number), other)))
+                .count();
     }
 
     void heal() {
@@ -480,13 +515,12 @@ final class LocalCluster {
     }
 
     private boolean connected(NodeId a, NodeId b) {
-        return !cuts.contains(
-                a.value().getLeastSignificantBits() + "-" + b.value().getLeastSignificantBits());
+        return cuts.isEmpty() || !cuts.contains(new Link(a, b));
     }
 
     private void updateViews() {
         for (Host host : hosts.values()) {
-            if (host.isUp()) {
+            if (host.isUp() && !postponesViews) {
                 Set<NodeId> members = new HashSet<>();
                 hosts.values().stream()
                         .filter(other -> other.isUp() && connected(host.id, other.id))
@@ -703,6 +737,10 @@ final class LocalCluster {
                                     .inEpoch(host.epoch)));
         } else if (effect instanceof Effect.TrimLog trim) {
             host.log.orElseThrow().trim(trim.throughIndex());
+        } else if (effect instanceof Effect.Send send
+                && send.message() instanceof Message.Heartbeat
+                && host.protocol < Protocol.NEIGHBOURS) {
+            executeNow(host, new Effect.Broadcast(send.message()));
         } else if (effect instanceof Effect.Send send) {
             send(host, send.to(), send.message());
         } else if (effect instanceof Effect.Broadcast broadcast) {
@@ -862,15 +900,20 @@ final class LocalCluster {
 
     private void send(Host from, NodeId to, Message message) {
         Host target = hosts.get(to);
+        from.messageCount++;
         boolean lost = random.nextInt(100) < lossPercent;
         if (lost || target == null || !target.isUp() || !connected(from.id, to)) {
             return;
         }
-        Message copy = MessageCodec.decode(MessageCodec.encode(from.reportsStarts ? message : withoutStarts(message)));
+        connections.add(new Link(from.id, to));
+        connections.add(new Link(to, from.id));
+        Message sent = from.reportsStarts ? message : withoutStarts(message);
+        Message copy = MessageCodec.decode(
+                MessageCodec.encode(from.protocol == Protocol.VERSION ? sent : inProtocol(sent, from.protocol)));
         long delay = 200_000L + random.nextInt(300_000);
-        if (slowPercent > 0) {
+        if (slowPercent > 0 || keepsOrder) {
             delay += random.nextInt(100) < slowPercent ? random.nextInt(400_000_000) : 0;
-            String link = from.id + "-" + to;
+            var link = new Link(from.id, to);
             delay = Math.max(
                     delay, lastArrival.getOrDefault(link, 0L) - nanos); // messages on one connection stay in order
             lastArrival.put(link, nanos + delay);
@@ -883,6 +926,38 @@ final class LocalCluster {
                 ++lastNumber,
                 to,
                 new Input.Received(from.id, from.clusterId.orElse(NO_CLUSTER), from.starts.last(), 0, copy)));
+    }
+
+    private static Message inProtocol(Message message, int protocol) {
+        if (message instanceof Message.PingReply reply) {
+            return new Message.PingReply(reply.number(), inProtocol(reply.facts(), protocol), reply.starts());
+        }
+        if (message instanceof MonitoringMessage.Report report) {
+            return new Message.Heartbeat(inProtocol(report.facts(), protocol));
+        }
+        return message instanceof Message.Heartbeat heartbeat
+                ? new Message.Heartbeat(inProtocol(heartbeat.facts(), protocol))
+                : message;
+    }
+
+    private static NodeFacts inProtocol(NodeFacts facts, int protocol) {
+        return new NodeFacts(
+                facts.version(),
+                facts.hash(),
+                facts.applied(),
+                facts.last(),
+                facts.term(),
+                facts.role(),
+                facts.synced(),
+                facts.disk(),
+                facts.uptimeMillis(),
+                facts.pausedMillis(),
+                facts.software(),
+                protocol,
+                facts.wallMillis(),
+                facts.maxStoreBytes(),
+                facts.tieBreaker(),
+                facts.platform());
     }
 
     private static Message withoutStarts(Message message) {

@@ -1,0 +1,96 @@
+package io.arewealive.core.consensus.machine;
+
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Takes over the states of distant nodes from the failure decisions in the log or, without a quorum, from the observations that neighbours pass
+ * on. Called from the node's loop only.
+ *
+ * <p>For a node that this one monitors, its own observation counts, with two exceptions. A reported loss is taken over if this node has not heard
+ * from the node recently either. A new decision is taken over if the node is not online here, so that a node that has just returned gets the full
+ * time to be heard before this node contradicts.
+ */
+final class DistantNodes {
+    /**
+     * After a time without a quorum, the log is outdated until the leader has received the reports of this side. For this long, known states are
+     * kept.
+     */
+    private static final long REJOIN_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final MachineContext context;
+    private final Neighbours neighbours;
+    private final NodePresence presence;
+    private final Map<NodeId, Decision> decisionsSeen = new HashMap<>();
+    private boolean hadQuorum;
+    private long lastQuorumNanos;
+    private long rejoinedNanos;
+
+    /** Identifies a failure decision: each outage has its own beginning. */
+    private record Decision(NodeState state, long awaySinceMillis) {}
+
+    DistantNodes(MachineContext context, Neighbours neighbours, NodePresence presence) {
+        this.context = context;
+        this.neighbours = neighbours;
+        this.presence = presence;
+        this.lastQuorumNanos = context.now.nanos();
+        this.rejoinedNanos = context.now.nanos();
+    }
+
+    /** Reports whether this node has a quorum. A loss that is as short as an election does not outdate the log. */
+    void setQuorum(boolean hasQuorum) {
+        long now = context.now.nanos();
+        if (hasQuorum
+                && !hadQuorum
+                && now - lastQuorumNanos > context.tuning.liveness().suspect().toNanos()) {
+            rejoinedNanos = now + REJOIN_NANOS;
+        }
+        if (hadQuorum) {
+            lastQuorumNanos = now;
+        }
+        hadQuorum = hasQuorum;
+    }
+
+    /** Takes over the failure decisions. Call only while this node has caught up with the log. */
+    void followLog() {
+        boolean isRejoining = context.now.nanos() - rejoinedNanos < 0;
+        decisionsSeen.keySet().retainAll(context.liveness.nodes());
+        for (Peer peer : context.liveness.peers()) {
+            context.state.nodeCondition(peer.id()).ifPresent(condition -> {
+                if (isRejoining && peer.state() != NodeState.UNKNOWN) {
+                    return;
+                }
+                var decision = new Decision(condition.state(), condition.awaySinceMillis());
+                Decision before = decisionsSeen.put(peer.id(), decision);
+                boolean isNew = before != null && !before.equals(decision);
+                takeOver(new Observation(peer.id(), condition.state(), condition.reason()), isNew);
+            });
+        }
+    }
+
+    /**
+     * Takes over the state that others report for a node, unless this node knows better.
+     *
+     * @param isNew whether this is a new failure decision
+     */
+    void takeOver(Observation reported, boolean isNew) {
+        context.liveness
+                .peer(reported.node())
+                .filter(peer -> peer.state() != reported.state() && (context.isLargeCluster || peer.isExpected()))
+                .filter(peer -> !neighbours.isMonitored(peer.id())
+                        || (peer.isExpected()
+                                ? isUnheardLoss(peer, reported)
+                                : isNew || peer.state() == NodeState.UNKNOWN))
+                .ifPresent(peer -> presence.stateReported(
+                        context.liveness.adopt(peer.id(), reported.state(), reported.reason(), context.now)));
+    }
+
+    private boolean isUnheardLoss(Peer peer, Observation reported) {
+        return reported.state() != NodeState.ONLINE && !context.wasHeardRecently(peer);
+    }
+}

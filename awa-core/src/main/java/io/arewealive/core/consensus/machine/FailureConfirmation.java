@@ -1,0 +1,187 @@
+package io.arewealive.core.consensus.machine;
+
+import io.arewealive.core.consensus.liveness.FailureDetector;
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.NodeConditions;
+import io.arewealive.core.consensus.step.LivenessTiming;
+import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Derives the leader's failure decisions in a large cluster, where they are what most nodes show. Called from the node's loop only.
+ *
+ * <ul>
+ *   <li>The leader monitors a node itself as soon as a report on it differs from the log. A node that answers the leader is online.
+ *   <li>Otherwise a node is offline if two nodes observe that; the leader may be one of them. A single bad link is thus never enough.
+ *   <li>Otherwise a node is online if another one keeps hearing it.
+ * </ul>
+ *
+ * <p>An observation that differs from the log expires unless it is repeated. One that agrees with the log is not repeated, and stays until
+ * its observer contradicts it; the decision therefore does not alternate while the observers disagree.
+ */
+final class FailureConfirmation {
+    private static final int REQUIRED_OBSERVERS = 2;
+    private static final long EXPIRY_NANOS = LeaderReports.REPEAT_NANOS * 5 / 2;
+
+    private final MachineContext context;
+
+    /** The observations by observed node and observer. */
+    private final Map<NodeId, Map<NodeId, Received>> observations = new TreeMap<>();
+
+    /**
+     * An observation that the leader has received.
+     *
+     * @param sinceNanos since when the observer has been reporting that it hears the node, or that it does not
+     */
+    private record Received(NodeState state, String reason, long sinceNanos, long lastNanos) {
+        boolean isOnline() {
+            return state == NodeState.ONLINE;
+        }
+    }
+
+    FailureConfirmation(MachineContext context) {
+        this.context = context;
+    }
+
+    /** Replaces the observations of a node. Returns whether it has any, or had any. */
+    boolean reported(NodeId observer, List<Observation> reported) {
+        Map<NodeId, Received> withdrawn = new HashMap<>();
+        observations.forEach((node, byObserver) -> Optional.ofNullable(byObserver.get(observer))
+                .filter(each -> differsFromLog(node, each))
+                .ifPresent(each -> withdrawn.put(node, each)));
+        withdrawn.keySet().forEach(node -> observationsOf(node).remove(observer));
+        long now = context.now.nanos();
+        for (Observation each : reported) {
+            if (context.liveness.peer(each.node()).isPresent()) {
+                Received before = withdrawn.get(each.node());
+                boolean continues = before != null && before.isOnline() == (each.state() == NodeState.ONLINE);
+                observations
+                        .computeIfAbsent(each.node(), first -> new TreeMap<>())
+                        .put(
+                                observer,
+                                new Received(
+                                        each.state(),
+                                        each.reason(),
+                                        before != null && continues ? before.sinceNanos() : now,
+                                        now));
+            }
+        }
+        return !reported.isEmpty() || !withdrawn.isEmpty();
+    }
+
+    /**
+     * Removes outdated observations, and returns the nodes that the leader has to monitor: those with a differing report, new ones, and those
+     * that have left and become offline if they do not return.
+     */
+    Set<NodeId> nodesToExamine() {
+        if (!context.isLeader()) {
+            observations.clear();
+            return Set.of();
+        }
+        Set<NodeId> nodes = new HashSet<>();
+        observations.keySet().retainAll(context.liveness.nodes());
+        observations.forEach((node, byObserver) -> {
+            byObserver.entrySet().removeIf(each -> isOutdated(node, each.getKey(), each.getValue()));
+            if (byObserver.values().stream().anyMatch(each -> differsFromLog(node, each))) {
+                nodes.add(node);
+            }
+        });
+        observations.values().removeIf(Map::isEmpty);
+        for (NodeId node : context.liveness.nodes()) {
+            if (context.state
+                    .nodeCondition(node)
+                    .filter(condition -> condition.state() != NodeState.LEFT)
+                    .isEmpty()) {
+                nodes.add(node);
+            }
+        }
+        return nodes;
+    }
+
+    private boolean isOutdated(NodeId node, NodeId observer, Received observation) {
+        return differsFromLog(node, observation)
+                ? context.now.nanos() - observation.lastNanos() > EXPIRY_NANOS
+                : observation.isOnline() || !context.isOnline(observer);
+    }
+
+    private boolean differsFromLog(NodeId node, Received observation) {
+        return observation.isOnline() != context.isOnlineInLog(node);
+    }
+
+    /**
+     * Returns the decision on another node; empty if the evidence is not sufficient for one.
+     *
+     * @param own what the leader would decide from its own observation alone
+     */
+    Optional<Command.FailureDecision> decide(Peer peer, Optional<Command.FailureDecision> own) {
+        if (!context.liveness.isMonitored(peer.id())) {
+            return Optional.empty();
+        }
+        Collection<Received> reports = observationsOf(peer.id()).values();
+        if (answersLeader(peer, reports)
+                || peer.state() == NodeState.LEFT
+                || peer.reason().equals(FailureDetector.DID_NOT_RETURN)) {
+            return own;
+        }
+        List<Command.FailureDecision> losses = new ArrayList<>();
+        own.filter(decision -> decision.state() == NodeState.OFFLINE).ifPresent(losses::add);
+        for (Received report : reports) {
+            var decision = new Command.FailureDecision(peer.id(), report.state(), report.reason());
+            if (report.state() == NodeState.LEFT && context.isOnlineInLog(peer.id())) {
+                return Optional.of(decision);
+            } else if (report.state() == NodeState.OFFLINE && hadTimeToAnswer(report)) {
+                losses.add(decision);
+            }
+        }
+        if (losses.size() < REQUIRED_OBSERVERS && reports.stream().anyMatch(this::keepsHearing)) {
+            return Optional.of(new Command.FailureDecision(peer.id(), NodeState.ONLINE, ""));
+        }
+        boolean wasNeverOnline = context.state.nodeCondition(peer.id()).isEmpty();
+        return losses.size() >= REQUIRED_OBSERVERS || wasNeverOnline
+                ? losses.stream().max(Comparator.comparing(loss -> loss.reason().equals(NodeConditions.PROCESS_ENDED)))
+                : Optional.empty();
+    }
+
+    /** Returns whether the leader hears a node, and has done so since others first missed it. */
+    private boolean answersLeader(Peer peer, Collection<Received> reports) {
+        List<Received> missing =
+                reports.stream().filter(each -> !each.isOnline()).toList();
+        return peer.state() == NodeState.ONLINE
+                && !peer.isClosed()
+                && peer.wasHeardAfter(context.now.nanos() - detectionNanos())
+                && (missing.isEmpty() || missing.stream().anyMatch(each -> peer.wasHeardAfter(each.sinceNanos())));
+    }
+
+    /** Returns whether a silent node has had time to answer the leader. The report may be from before a partition has healed. */
+    private boolean hadTimeToAnswer(Received report) {
+        return report.reason().equals(NodeConditions.PROCESS_ENDED)
+                || context.now.nanos() - report.sinceNanos()
+                        >= context.tuning.liveness().confirm().toNanos() / 2;
+    }
+
+    /** Returns whether an observer has heard a node for longer than it would need to notice a failure. */
+    private boolean keepsHearing(Received report) {
+        return report.isOnline() && report.lastNanos() - report.sinceNanos() >= detectionNanos();
+    }
+
+    private long detectionNanos() {
+        LivenessTiming timing = context.tuning.liveness();
+        return timing.suspect().plus(timing.confirm()).toNanos();
+    }
+
+    private Map<NodeId, Received> observationsOf(NodeId node) {
+        return observations.getOrDefault(node, Map.of());
+    }
+}

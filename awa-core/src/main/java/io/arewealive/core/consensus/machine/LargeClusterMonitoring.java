@@ -1,0 +1,162 @@
+package io.arewealive.core.consensus.machine;
+
+import io.arewealive.core.consensus.liveness.Ring;
+import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.state.NodeConditions;
+import io.arewealive.core.consensus.step.MonitoringMessage;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Coordinates failure detection in a cluster of more than six nodes, where each node monitors only its {@link Neighbours}. They report to the
+ * leader ({@link LeaderReports}), which writes confirmed failures to the log ({@link FailureConfirmation}), from which all nodes take them over
+ * ({@link DistantNodes}). Without a quorum, the {@link ObservationRelay} replaces the log. Called from the node's loop only.
+ */
+final class LargeClusterMonitoring {
+    /** The interval at which the selection is repeated although nothing has changed, so that whatever has expired is removed. */
+    private static final long UPDATE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final MachineContext context;
+    private final NodePresence presence;
+    private final LeaderDuties duties;
+    private final FailureConfirmation confirmation;
+    private final Neighbours neighbours;
+    private final DistantNodes distantNodes;
+    private final FactsDirectory factsDirectory;
+    private final LeaderReports reports;
+    private final ObservationRelay relay;
+    private Optional<Basis> basis = Optional.empty();
+
+    private long nextUpdateNanos;
+
+    /** Whether the table or the view has more than six nodes. Otherwise nothing here is needed. */
+    private boolean isActive;
+
+    /** What the selection depends on, in a form that is cheap to compare in every step. */
+    private record Basis(
+            long presenceChanges, long decisions, Membership voters, boolean isLeader, boolean hasQuorum) {}
+
+    LargeClusterMonitoring(
+            MachineContext context,
+            StatusPolling statusPolling,
+            NodePresence presence,
+            LeaderDuties duties,
+            FailureConfirmation confirmation) {
+        this.context = context;
+        this.presence = presence;
+        this.duties = duties;
+        this.confirmation = confirmation;
+        this.neighbours = new Neighbours(context, statusPolling);
+        this.distantNodes = new DistantNodes(context, neighbours, presence);
+        this.factsDirectory = new FactsDirectory(context, statusPolling);
+        this.reports = new LeaderReports(context, statusPolling, factsDirectory);
+        this.relay = new ObservationRelay(context, neighbours, distantNodes);
+        presence.onObservation(transition -> {
+            if (isActive) {
+                neighbours.observed(transition);
+                relay.observed(transition.node(), transition.to(), transition.reason());
+            }
+        });
+    }
+
+    void pinged(NodeId from) {
+        if (neighbours.pinged(from)) {
+            basis = Optional.empty();
+        }
+    }
+
+    void received(NodeId from, long incarnation, MonitoringMessage message) {
+        if (message instanceof MonitoringMessage.Report report
+                && context.isLeader()
+                && context.liveness.peer(from).isPresent()) {
+            factsDirectory.reported(from, incarnation, report);
+            if (confirmation.reported(from, report.observations())) {
+                basis = Optional.empty();
+                duties.runSoon();
+            }
+            report.observations().stream()
+                    .filter(each -> each.reason().equals(NodeConditions.PROCESS_ENDED))
+                    .forEach(this::checkProcess);
+        } else if (message instanceof MonitoringMessage.FactsUpdate update) {
+            factsDirectory.updated(update);
+        } else if (message instanceof MonitoringMessage.Relay relayed) {
+            relay.received(from, relayed);
+        }
+    }
+
+    /** Lets the leader look for a process that is reported to have ended, as if its own connection had closed. */
+    private void checkProcess(MonitoringMessage.Observation ended) {
+        if (context.liveness
+                .peer(ended.node())
+                .filter(peer -> !context.liveness.isMonitored(peer.id()))
+                .isPresent()) {
+            presence.connectionClosed(ended.node());
+        }
+    }
+
+    /** Asks the leader for the latest facts of the distant nodes. */
+    void refreshFacts() {
+        if (context.isLargeCluster) {
+            reports.send();
+        }
+    }
+
+    void resetForEpoch() {
+        factsDirectory.resetForEpoch();
+        basis = Optional.empty();
+    }
+
+    void tick() {
+        boolean wasActive = isActive;
+        isActive = Math.max(context.liveness.nodes().size() + 1, context.view.size()) > Ring.MAX_SMALL_CLUSTER;
+        if (!isActive && !wasActive) {
+            return;
+        }
+        if (isActive != wasActive
+                || context.now.nanos() - nextUpdateNanos >= 0
+                || !basis.equals(Optional.of(currentBasis()))) {
+            update();
+        }
+        reports.tick();
+        relay.tick();
+    }
+
+    private void update() {
+        boolean hasQuorum = hasQuorum();
+        distantNodes.setQuorum(hasQuorum);
+        neighbours.updateSize();
+        Set<NodeId> examined = confirmation.nodesToExamine();
+        neighbours.select(examined);
+        relay.setActive(isActive && !hasQuorum); // a neighbour may still count more than six nodes if this one does not
+        long transitions = presence.transitionCount();
+        if (hasQuorum) {
+            distantNodes.followLog();
+        }
+        if (transitions != presence.transitionCount()) {
+            neighbours.select(examined);
+        }
+        presence.reportChanges();
+        reports.update();
+        basis = Optional.of(currentBasis());
+        nextUpdateNanos = context.now.nanos() + UPDATE_INTERVAL_NANOS;
+    }
+
+    private boolean hasQuorum() {
+        return context.caughtUp && context.raft.quorum();
+    }
+
+    private Basis currentBasis() {
+        return new Basis(
+                presence.transitionCount() + presence.membershipChangeCount(),
+                context.state.failureDecisions().alarms().changeCount(),
+                context.raft.membership(),
+                context.isLeader(),
+                hasQuorum());
+    }
+
+    long deadlineNanos() {
+        return relay.deadlineNanos();
+    }
+}

@@ -1,0 +1,154 @@
+package io.arewealive.core.consensus.machine;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.liveness.Ring;
+import io.arewealive.core.consensus.liveness.Transition;
+import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Selects the nodes that this node monitors itself, and those to which it sends heartbeats. Called from the node's loop only.
+ *
+ * <p>In a small cluster these are all nodes. In a large one, this node monitors its neighbours on the {@link Ring}, the other voters if it is
+ * a voter, and any node whose state it has observed to differ from the failure decision in the log. All other nodes are <em>distant</em>.
+ *
+ * <p>Two nodes may briefly disagree on whether they are neighbours. A node therefore also sends heartbeats to every node that has pinged it
+ * recently, and pings the nodes that it monitors.
+ */
+final class Neighbours {
+
+    /** Two periodic pings and some reserve. */
+    private static final long SUBSCRIPTION_NANOS = StatusPolling.PROBE_INTERVAL_NANOS * 5 / 2;
+
+    /** For how many times {@code suspect} a loss widens the search on the ring. */
+    private static final int RECENT_LOSS_SUSPECTS = 5;
+
+    /** How many times {@code suspect} a new neighbour has in addition for its first message, which may need a new connection. */
+    private static final int GRACE_SUSPECTS = 2;
+
+    private final MachineContext context;
+    private final StatusPolling statusPolling;
+    private final Set<NodeId> disputed = new HashSet<>();
+    private final Map<NodeId, Long> lostNanos = new HashMap<>();
+    private final Map<NodeId, Long> pingedNanos = new HashMap<>();
+    private Set<NodeId> ring = Set.of();
+
+    Neighbours(MachineContext context, StatusPolling statusPolling) {
+        this.context = context;
+        this.statusPolling = statusPolling;
+    }
+
+    /** Returns the neighbours on the ring that are online. */
+    List<NodeId> online() {
+        return ring.stream().filter(context.liveness::isOnline).toList();
+    }
+
+    /** Records a ping. Returns whether its sender does not receive heartbeats yet. */
+    boolean pinged(NodeId from) {
+        if (context.liveness.peer(from).isEmpty()) {
+            return false;
+        }
+        removeExpiredSubscriptions();
+        pingedNanos.put(from, context.now.nanos());
+        return !context.heartbeatReceivers().contains(from);
+    }
+
+    private void removeExpiredSubscriptions() {
+        pingedNanos.values().removeIf(since -> context.now.nanos() - since > SUBSCRIPTION_NANOS);
+    }
+
+    /** Records a state change that this node has observed itself. */
+    void observed(Transition transition) {
+        disputed.add(transition.node());
+        if (transition.to() == NodeState.ONLINE || transition.to() == NodeState.LEFT) {
+            lostNanos.remove(transition.node());
+        } else {
+            lostNanos.putIfAbsent(transition.node(), context.now.nanos());
+        }
+    }
+
+    /** Returns whether this node relies on its own observation of a node. */
+    boolean isMonitored(NodeId node) {
+        return context.liveness.isMonitored(node) || disputed.contains(node);
+    }
+
+    /** Determines whether the cluster is large. */
+    void updateSize() {
+        boolean isMember = context.state.table().find(context.self()).isPresent();
+        int running = isMember ? 1 : context.view.size();
+        boolean needsAll = context.monitorsAllNodes;
+        for (Peer peer : context.liveness.peers()) {
+            if (peer.isExpected() || context.view.contains(peer.id())) {
+                running += isMember ? 1 : 0;
+                needsAll |= expectsAllHeartbeats(peer.id());
+            }
+        }
+        context.isLargeCluster = running > Ring.MAX_SMALL_CLUSTER && !needsAll;
+    }
+
+    /** Returns whether a node runs a version that monitors all nodes. The first protocol version in the log also means "not recorded yet". */
+    private boolean expectsAllHeartbeats(NodeId node) {
+        int version = context.protocol(node);
+        return version < Protocol.NEIGHBOURS && (version > Protocol.FIRST || context.facts.containsKey(node));
+    }
+
+    /**
+     * Updates the monitored nodes and the receivers of heartbeats.
+     *
+     * @param examined further nodes to monitor
+     */
+    void select(Set<NodeId> examined) {
+        long now = context.now.nanos();
+        long suspect = context.tuning.liveness().suspect().toNanos();
+        disputed.removeIf(node ->
+                context.liveness.peer(node).filter(context::differsFromLog).isEmpty());
+        lostNanos.values().removeIf(since -> now - since > RECENT_LOSS_SUSPECTS * suspect);
+        removeExpiredSubscriptions();
+
+        ring = Ring.neighbours(context.self(), context.liveness.nodes(), this::presence);
+        Set<NodeId> monitored = new TreeSet<>(context.isLargeCluster ? ring : context.liveness.nodes());
+        monitored.addAll(disputed);
+        monitored.addAll(examined);
+        monitored.addAll(fellowVoters());
+        boolean isUrgent = !lostNanos.isEmpty() || !examined.isEmpty() || !context.isLargeCluster;
+        context.liveness
+                .monitorOnly(monitored, context.now, isUrgent ? 0 : GRACE_SUSPECTS * suspect)
+                .forEach(statusPolling::ask);
+
+        monitored.removeIf(node -> !context.view.contains(node) && !context.liveness.isOnline(node));
+        monitored.stream()
+                .filter(node -> !context.liveness.isOnline(node) && !context.selectedReceivers.contains(node))
+                .forEach(statusPolling::ask);
+        monitored.addAll(pingedNanos.keySet());
+        context.selectedReceivers = List.copyOf(monitored);
+    }
+
+    private List<NodeId> fellowVoters() {
+        Membership membership = context.raft.membership();
+        return membership.isVoter(context.self())
+                ? Stream.concat(membership.voters().stream(), membership.outgoing().stream())
+                        .filter(context.liveness.nodes()::contains)
+                        .toList()
+                : List.of();
+    }
+
+    private Ring.Presence presence(NodeId node) {
+        Peer peer = context.liveness.peer(node).orElseThrow();
+        if (peer.state() == NodeState.ONLINE) {
+            return context.wasHeardRecently(peer) ? Ring.Presence.HEARD : Ring.Presence.PRESUMED;
+        }
+        if (peer.state() == NodeState.UNKNOWN && context.view.contains(node)) {
+            return Ring.Presence.PRESUMED;
+        }
+        return lostNanos.containsKey(node) ? Ring.Presence.JUST_LOST : Ring.Presence.ABSENT;
+    }
+}

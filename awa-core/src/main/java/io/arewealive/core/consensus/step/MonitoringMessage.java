@@ -1,0 +1,158 @@
+package io.arewealive.core.consensus.step;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.base.wire.WireException;
+import io.arewealive.core.base.wire.WireReader;
+import io.arewealive.core.base.wire.WireWriter;
+import io.arewealive.core.consensus.nodetable.NodeTableState;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import java.util.List;
+
+/** A message by which the nodes of a large cluster learn about the nodes that they do not monitor themselves. */
+public sealed interface MonitoringMessage extends Message {
+    @Override
+    default int protocol() {
+        return Protocol.NEIGHBOURS;
+    }
+
+    /** Writes the binary form, beginning with the number of the variant. */
+    void write(WireWriter out);
+
+    /**
+     * The report of a node to the leader. It replaces the sender's previous one.
+     *
+     * @param observations the monitored nodes whose state, as observed by the sender, differs from the failure decision in the log
+     * @param factsSeen the last {@link FactsUpdate} that the sender has received
+     * @param facts the status of the sender
+     */
+    record Report(List<Observation> observations, FactsCursor factsSeen, NodeFacts facts) implements MonitoringMessage {
+        /** Copies the list. */
+        public Report {
+            observations = List.copyOf(observations);
+        }
+
+        @Override
+        public void write(WireWriter out) {
+            out.u8(1).list(observations, (w, each) -> each.write(w));
+            factsSeen.write(out);
+            facts.write(out);
+        }
+    }
+
+    /** The leader's reply to a {@link Report} if the facts of any node have changed since the update that the sender has seen. */
+    record FactsUpdate(FactsCursor cursor, List<ReportedFacts> changed) implements MonitoringMessage {
+        /** Copies the list. */
+        public FactsUpdate {
+            changed = List.copyOf(changed);
+        }
+
+        @Override
+        public void write(WireWriter out) {
+            cursor.write(out.u8(2));
+            out.list(changed, (w, each) -> each.write(w));
+        }
+    }
+
+    /**
+     * Observations that a node without a quorum passes on to a neighbour.
+     *
+     * @param asksForAll whether the receiver is to reply with everything that it knows
+     */
+    record Relay(List<RelayedObservation> observations, boolean asksForAll) implements MonitoringMessage {
+        /** Copies the list. */
+        public Relay {
+            observations = List.copyOf(observations);
+        }
+
+        @Override
+        public void write(WireWriter out) {
+            out.u8(3).list(observations, (w, each) -> each.write(w)).bool(asksForAll);
+        }
+    }
+
+    /**
+     * Reads a message.
+     *
+     * @throws WireException if the bytes contain no valid message
+     */
+    static MonitoringMessage read(WireReader in) {
+        int number = in.u8();
+        return switch (number) {
+            case 1 ->
+                new Report(
+                        in.list(NodeTableState.MAX_NODES, Observation::read), FactsCursor.read(in), NodeFacts.read(in));
+            case 2 -> new FactsUpdate(FactsCursor.read(in), in.list(NodeTableState.MAX_NODES, ReportedFacts::read));
+            case 3 -> new Relay(in.list(NodeTableState.MAX_NODES, RelayedObservation::read), in.bool());
+            default -> throw new WireException("unknown number of a monitoring message: " + number);
+        };
+    }
+
+    /** The state in which one node sees another. */
+    record Observation(NodeId node, NodeState state, String reason) {
+        void write(WireWriter out) {
+            out.uuid(node.value()).text(state.word()).text(reason);
+        }
+
+        static Observation read(WireReader in) {
+            return new Observation(new NodeId(in.uuid()), Command.readState(in), in.text(Command.MAX_REASON));
+        }
+    }
+
+    /**
+     * An observation with its origin.
+     *
+     * @param stamp orders the observations of one node: the observer's wall clock in milliseconds, but greater than any stamp that the observer
+     *     knew for that node
+     */
+    record RelayedObservation(Observation observation, NodeId observer, long stamp) {
+        void write(WireWriter out) {
+            observation.write(out);
+            out.uuid(observer.value()).i64(stamp);
+        }
+
+        static RelayedObservation read(WireReader in) {
+            return new RelayedObservation(Observation.read(in), new NodeId(in.uuid()), in.i64());
+        }
+    }
+
+    /** A position in the changes of facts, which the leader of each term counts separately. */
+    record FactsCursor(long term, long change) {
+        /** The position before all changes. */
+        public static final FactsCursor START = new FactsCursor(0, 0);
+
+        void write(WireWriter out) {
+            out.i64(term).i64(change);
+        }
+
+        static FactsCursor read(WireReader in) {
+            return new FactsCursor(in.i64(), in.i64());
+        }
+    }
+
+    /**
+     * The facts of a node as the leader has received them.
+     *
+     * @param ageMillis how long ago that was
+     * @param lag the number of changes by which the node's table was behind that of the leader then
+     */
+    record ReportedFacts(NodeId node, long ageMillis, long lag, NodeFacts facts) {
+        private static final int MAX_FACTS_BYTES = 4096;
+
+        /** The facts are preceded by their length, because later versions may extend them. */
+        void write(WireWriter out) {
+            var encoded = new WireWriter();
+            facts.write(encoded);
+            out.uuid(node.value()).i64(ageMillis).i64(lag).bytes(encoded.toBytes());
+        }
+
+        static ReportedFacts read(WireReader in) {
+            return new ReportedFacts(
+                    new NodeId(in.uuid()),
+                    in.i64(),
+                    in.i64(),
+                    NodeFacts.read(new WireReader(in.bytes(MAX_FACTS_BYTES))));
+        }
+    }
+}

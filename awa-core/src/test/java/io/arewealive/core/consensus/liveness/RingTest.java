@@ -1,0 +1,58 @@
+package io.arewealive.core.consensus.liveness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.arewealive.node.NodeId;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** In the patterns, the nodes follow this one on the ring: h is heard, p presumed, l just lost, a absent. */
+class RingTest {
+    @ParameterizedTest
+    @CsvSource({
+        "hpppph, 1 6",
+        "pppppp, 1 6",
+        "aahppap, 1 2 3 7",
+        "lppppp, 1 2 6",
+        "llppppppppppp, 1 2 3 4 5 6 7 8 9 10 13",
+        "llphppp, 1 2 3 4 7",
+        "hpppphll, 1 6 7 8",
+        "aaa, 1 2 3",
+        "h, 1"
+    })
+    void selectsNeighboursWhereverTheNodeIsOnTheRing(String pattern, String expected) {
+        int size = pattern.length() + 1;
+        for (int self = 0; self < size; self++) {
+            NavigableMap<NodeId, Integer> distances = new TreeMap<>();
+            for (int distance = 1; distance < size; distance++) {
+                distances.put(id((self + distance) % size), distance);
+            }
+
+            Set<NodeId> neighbours = Ring.neighbours(
+                    id(self),
+                    distances.navigableKeySet(),
+                    node -> presence(pattern.charAt(distances.getOrDefault(node, 0) - 1)));
+
+            assertEquals(
+                    expected,
+                    neighbours.stream()
+                            .map(distances::get)
+                            .sorted()
+                            .map(String::valueOf)
+                            .collect(Collectors.joining(" ")));
+        }
+    }
+
+    private static Ring.Presence presence(char letter) {
+        return Ring.Presence.values()["hpla".indexOf(letter)];
+    }
+
+    private static NodeId id(int number) {
+        return new NodeId(new UUID(0, number));
+    }
+}

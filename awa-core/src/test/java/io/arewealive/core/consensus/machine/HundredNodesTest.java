@@ -1,0 +1,69 @@
+package io.arewealive.core.consensus.machine;
+
+import static io.arewealive.status.NodeState.OFFLINE;
+import static io.arewealive.status.NodeState.ONLINE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The faults of {@link LargeClusterTest}, one after the other in the same cluster, because forming it takes most of the time. */
+class HundredNodesTest {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    @Test
+    void hundredNodesRestCheaplyAndFindAllFailures() {
+        assertRestAndFaults(new LargeCluster(100, 1));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(ints = {50, 100, 200})
+    void partitionIsShownOnBothSides(int size) {
+        var cluster = new LargeCluster(size, size);
+
+        LargeClusterTest.assertPartitionIsShown(cluster, cluster.half(size), Duration.ofSeconds(3));
+    }
+
+    private static void assertRestAndFaults(LargeCluster cluster) {
+        LargeClusterTest.assertObserversAreCheap(cluster);
+        LocalCluster local = cluster.local;
+
+        local.together(() -> {
+            local.cut(10, 11);
+            local.cutOneWay(15, 16);
+        });
+        local.run(Duration.ofSeconds(2));
+        assertEquals(List.of(), cluster.stateChanges(cluster.allExcept(List.of(10, 11, 15, 16)), cluster.all()));
+        local.heal();
+
+        List<Integer> lost = new ArrayList<>(List.of(20));
+        local.kill(20);
+        cluster.await(Duration.ofMillis(20), cluster.allExcept(lost), lost, OFFLINE);
+
+        lost.add(25);
+        local.host(25).frozen = true;
+        cluster.await(SECOND, cluster.allExcept(lost), lost, OFFLINE);
+
+        lost.addAll(List.of(40, 41, 42));
+        local.together(() -> List.of(40, 41, 42).forEach(local::kill));
+        cluster.await(SECOND, cluster.allExcept(lost), lost, OFFLINE);
+
+        lost.addAll(List.of(1, 50));
+        local.together(() -> List.of(1, 50).forEach(local::kill));
+        cluster.await(SECOND, cluster.allExcept(lost), lost, OFFLINE);
+
+        lost.remove((Integer) 25);
+        local.host(25).frozen = false;
+        cluster.await(Duration.ofSeconds(2), cluster.allExcept(lost), cluster.allExcept(lost), ONLINE);
+        assertEquals(
+                List.of(),
+                cluster.stateChanges(
+                        List.of(25), cluster.allExcept(List.of(1, 10, 11, 15, 16, 20, 25, 40, 41, 42, 50))));
+    }
+}

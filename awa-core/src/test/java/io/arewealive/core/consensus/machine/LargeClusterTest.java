@@ -1,0 +1,425 @@
+package io.arewealive.core.consensus.machine;
+
+import static io.arewealive.status.NodeState.LEFT;
+import static io.arewealive.status.NodeState.OFFLINE;
+import static io.arewealive.status.NodeState.ONLINE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.nodetable.TableEdit;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.LivenessTiming;
+import io.arewealive.event.EventStream;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Role;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Failure detection by neighbours, in virtual time. */
+class LargeClusterTest {
+    private static final Duration AT_ONCE = Duration.ofMillis(20);
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    @ParameterizedTest
+    @ValueSource(ints = {7, 20})
+    void observersSendFewMessagesAndHaveFewConnections(int size) {
+        assertObserversAreCheap(new LargeCluster(size, size));
+    }
+
+    static void assertObserversAreCheap(LargeCluster cluster) {
+        Map<Integer, Double> rates = cluster.messagesPerSecond();
+
+        for (int observer : cluster.allExcept(cluster.voters())) {
+            assertTrue(rates.getOrDefault(observer, 0.0) <= 15, "n" + observer + " of " + rates);
+            assertTrue(
+                    cluster.local.connectionCount(observer) <= 20,
+                    "n" + observer + ": " + cluster.local.connectionCount(observer));
+        }
+        assertEquals(List.of(), cluster.stateChanges(cluster.all(), cluster.all()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 6})
+    void upToSixNodesMonitorAllOthers(int size) {
+        var cluster = new LargeCluster(size, size);
+
+        cluster.all()
+                .forEach(viewer -> cluster.all()
+                        .forEach(subject -> assertEquals(
+                                Optional.empty(),
+                                cluster.status(viewer, subject).reportedBy())));
+    }
+
+    @Test
+    void statusNamesTheSourceOfDistantNodesAndHasTheirFacts() {
+        var cluster = new LargeCluster(20, 1);
+        cluster.local.run(Duration.ofSeconds(60));
+
+        NodeStatus neighbour = cluster.status(10, 11);
+        assertEquals(Optional.empty(), neighbour.reportedBy());
+        assertTrue(neighbour.latencyMillis().isPresent());
+        NodeStatus distant = cluster.status(10, 18);
+        assertEquals(Optional.of("n1"), distant.reportedBy());
+        long ageMillis = cluster.local.now().wallMillis()
+                - distant.reportedAt().orElseThrow().toEpochMilli();
+        assertTrue(ageMillis >= 0 && ageMillis < 2_000, ageMillis + " ms");
+        assertEquals(OptionalDouble.empty(), distant.latencyMillis());
+        assertEquals(Role.OBSERVER, distant.role());
+        assertEquals(cluster.status(18, 18).version(), distant.version());
+        assertEquals(OptionalLong.of(0), distant.lag());
+        assertEquals(Optional.of("0"), distant.software());
+        assertEquals(
+                cluster.status(18, 18).uptimeSeconds().orElseThrow(),
+                distant.uptimeSeconds().orElseThrow(),
+                2.0);
+        assertEquals(List.of(), cluster.local.host(10).snapshot().status().problems());
+    }
+
+    @Test
+    void statusRequestShowsTheFullDiskOfDistantNodeWithoutContactingIt() {
+        var cluster = new LargeCluster(20, 2);
+        cluster.local.fillDisk(18);
+        cluster.local.writeAndWait(1, new KvWrite.Unset("key"));
+        cluster.local.run(SECOND);
+        long connections = cluster.local.connectionCount(18);
+
+        long token = cluster.local.request(10, t -> new Input.QueryStatus(t, SECOND.toNanos()));
+        cluster.local.run(AT_ONCE);
+
+        var status = (ClusterStatus)
+                Objects.requireNonNull(cluster.local.host(10).answers.get(token));
+        assertEquals(
+                List.of("n18"), status.problems().stream().map(Problem::subject).toList());
+        assertEquals(connections, cluster.local.connectionCount(18));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 2", "7, 4", "8, 5", "20, 2", "20, 7"})
+    void killedNodeIsKnownToAllAtOnceAndSoIsItsReturn(int size, int victim) {
+        var cluster = new LargeCluster(size, victim);
+        List<Integer> others = cluster.allExcept(List.of(victim));
+
+        cluster.local.kill(victim);
+        cluster.await(AT_ONCE, others, List.of(victim), OFFLINE);
+        others.forEach(viewer ->
+                assertEquals("process ended", cluster.status(viewer, victim).reason()));
+        cluster.local.run(Duration.ofSeconds(2));
+        cluster.local.boot(cluster.local.host(victim));
+        cluster.await(SECOND, cluster.all(), cluster.all(), ONLINE);
+        cluster.local.run(Duration.ofSeconds(4));
+
+        assertEquals(List.of(), cluster.stateChanges(others, others));
+        assertEquals(
+                3,
+                cluster.stateChanges(List.of(others.get(2)), List.of(victim)).size(),
+                "two local events and one of the cluster");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 2", "20, 2", "20, 10", "20, 7"})
+    void hangingNodeIsKnownToAllWithinOneSecondAndBlamesNobody(int size, int victim) {
+        var cluster = new LargeCluster(size, victim);
+        List<Integer> others = cluster.allExcept(List.of(victim));
+
+        cluster.local.host(victim).frozen = true;
+        cluster.await(SECOND, others, List.of(victim), OFFLINE);
+        cluster.local.run(Duration.ofSeconds(2));
+        cluster.local.host(victim).frozen = false;
+        cluster.await(SECOND, cluster.all(), cluster.all(), ONLINE);
+        cluster.local.run(Duration.ofSeconds(3));
+
+        assertEquals(List.of(), cluster.stateChanges(cluster.all(), others));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 10})
+    void nodeThatStopsIsShownAsLeft(int stopping) {
+        var cluster = new LargeCluster(12, stopping);
+        List<Integer> others = cluster.allExcept(List.of(stopping));
+
+        cluster.local.stop(stopping);
+        cluster.await(Duration.ofMillis(200), others, List.of(stopping), LEFT);
+        cluster.local.run(SECOND);
+        assertEquals(List.of(), cluster.stateChanges(others, others));
+        assertTrue(
+                cluster.stateChanges(others, List.of(stopping)).stream().allMatch(event -> event.contains("is left")));
+    }
+
+    @Tag("long")
+    @Test
+    void nodeThatLeftAndDoesNotReturnBecomesOffline() {
+        var cluster = new LargeCluster(12, 1);
+
+        cluster.local.stop(10);
+
+        cluster.await(
+                LivenessTiming.LEFT_TOLERANCE.plusSeconds(10), cluster.allExcept(List.of(10)), List.of(10), OFFLINE);
+        assertEquals("left and did not return", cluster.status(4, 10).reason());
+    }
+
+    /** The links are between two observers, the leader and its neighbour, the leader and a distant node, and two voters. */
+    @ParameterizedTest
+    @CsvSource({
+        "10, 11, true",
+        "10, 11, false",
+        "1, 2, true",
+        "2, 1, false",
+        "1, 2, false",
+        "1, 10, true",
+        "1, 7, true",
+        "7, 1, false",
+        "7, 14, true"
+    })
+    void oneBadLinkMakesNoNodeOfflineForOthers(int from, int to, boolean bothWays) {
+        var cluster = new LargeCluster(20, from * 100L + to);
+
+        if (bothWays) {
+            cluster.local.cut(from, to);
+        } else {
+            cluster.local.cutOneWay(from, to);
+        }
+        cluster.local.run(Duration.ofSeconds(15));
+
+        assertEquals(List.of(), cluster.stateChanges(cluster.allExcept(List.of(from, to)), cluster.all()));
+        assertTrue(
+                cluster.stateChanges(List.of(from, to), cluster.all()).size() <= 4,
+                cluster.stateChanges(List.of(from, to), cluster.all()) + "");
+        cluster.local.heal();
+        cluster.await(SECOND, cluster.all(), cluster.all(), ONLINE);
+    }
+
+    @Test
+    void nodeThatTheLeaderCannotReachReturnsWhenItsNeighboursHearIt() {
+        var cluster = new LargeCluster(20, 3);
+        cluster.local.cut(1, 10);
+        cluster.local.kill(10);
+        cluster.await(SECOND, cluster.allExcept(List.of(10)), List.of(10), OFFLINE);
+
+        cluster.local.boot(cluster.local.host(10));
+
+        cluster.await(Duration.ofSeconds(3), cluster.allExcept(List.of(1, 10)), cluster.all(), ONLINE);
+    }
+
+    @Test
+    void decisionStaysWhileObserversDisagree() {
+        var cluster = new LargeCluster(20, 4);
+
+        cluster.local.together(() -> List.of(1, 14).forEach(voter -> cluster.local.cut(voter, 7)));
+        cluster.local.run(Duration.ofSeconds(30));
+
+        assertEquals(
+                List.of("n3: n7 is offline: unreachable"),
+                cluster.stateChanges(List.of(3), List.of(7)).stream()
+                        .filter(event -> !event.contains("since"))
+                        .toList());
+    }
+
+    @Test
+    void observerThatReachesNoVoterFollowsTheLogThroughItsNeighbours() {
+        var cluster = new LargeCluster(20, 5);
+        cluster.local.together(() -> cluster.voters().forEach(voter -> cluster.local.cut(voter, 10)));
+        cluster.local.run(Duration.ofSeconds(10));
+
+        cluster.local.kill(18);
+
+        cluster.await(AT_ONCE, List.of(10), List.of(18), OFFLINE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nodeThatOnlySendsOrOnlyReceivesSeesAllReturnAfterwards(boolean sends) {
+        var cluster = new LargeCluster(20, 6);
+        List<Integer> others = cluster.allExcept(List.of(10));
+
+        cluster.local.together(
+                () -> others.forEach(other -> cluster.local.cutOneWay(sends ? other : 10, sends ? 10 : other)));
+        cluster.local.run(Duration.ofSeconds(10));
+
+        cluster.assertShown(others, List.of(10), sends ? ONLINE : OFFLINE);
+        assertEquals(List.of(), cluster.stateChanges(others, others));
+        cluster.local.heal();
+        cluster.await(Duration.ofSeconds(4), cluster.all(), cluster.all(), ONLINE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 3, true", "20, 10, true", "20, 10, false"})
+    void threeNeighboursLostTogetherAreAllFound(int size, int first, boolean killed) {
+        var cluster = new LargeCluster(size, first);
+        List<Integer> victims = List.of(first, first + 1, first + 2);
+        List<Integer> others = cluster.allExcept(victims);
+
+        victims.forEach(victim -> {
+            if (killed) {
+                cluster.local.kill(victim);
+            } else {
+                cluster.local.host(victim).frozen = true;
+            }
+        });
+
+        cluster.await(Duration.ofMillis(killed ? 1_000 : 1_500), others, victims, OFFLINE);
+        assertEquals(List.of(), cluster.stateChanges(others, others));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 2", "20, 10"})
+    void leaderKilledWithAnObserverAreBothKnownAfterTheElection(int size, int observer) {
+        var cluster = new LargeCluster(size, observer);
+        List<Integer> victims = List.of(cluster.local.leader(), observer);
+        List<Integer> others = cluster.allExcept(victims);
+
+        cluster.local.together(() -> victims.forEach(cluster.local::kill));
+
+        cluster.await(Duration.ofMillis(300), others, victims, OFFLINE);
+        cluster.local.run(Duration.ofSeconds(3));
+        assertEquals(List.of(), cluster.stateChanges(others, others));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 1", "14, 2", "20, 3", "20, 4", "20, 5"})
+    void bothHalvesOfPartitionShowItAndItHeals(int size, long seed) {
+        var cluster = new LargeCluster(size, seed);
+
+        assertPartitionIsShown(cluster, cluster.half(seed), Duration.ofSeconds(3));
+    }
+
+    @Tag("long")
+    @Test
+    void longRunOfUnreachableNodesIsFound() {
+        var cluster = new LargeCluster(60, 9);
+
+        assertPartitionIsShown(cluster, IntStream.rangeClosed(25, 54).boxed().toList(), Duration.ofSeconds(4));
+    }
+
+    static void assertPartitionIsShown(LargeCluster cluster, List<Integer> side, Duration limit) {
+        List<Integer> others = cluster.allExcept(side);
+
+        cluster.partition(side);
+        cluster.local.run(limit);
+        cluster.assertShown(side, others, OFFLINE);
+        cluster.assertShown(others, side, OFFLINE);
+        cluster.local.heal();
+        cluster.await(Duration.ofSeconds(2), cluster.all(), cluster.all(), ONLINE);
+        cluster.local.run(Duration.ofSeconds(3));
+
+        assertEquals(List.of(), localChanges(cluster, side));
+        assertEquals(List.of(), localChanges(cluster, others));
+    }
+
+    /** Cluster events are left out: they contain what the other side has decided. */
+    private static List<String> localChanges(LargeCluster cluster, List<Integer> side) {
+        side.forEach(
+                number -> cluster.local.host(number).events.removeIf(event -> event.stream() == EventStream.CLUSTER));
+        return cluster.stateChanges(side, side);
+    }
+
+    @Test
+    void withoutQuorumNeighboursPassOnFailuresAndReturns() {
+        var cluster = new LargeCluster(20, 10);
+        List<Integer> voters = cluster.voters();
+        cluster.local.together(() -> voters.forEach(cluster.local::kill));
+        List<Integer> running = cluster.allExcept(voters);
+        cluster.local.run(Duration.ofSeconds(3));
+        cluster.assertShown(running, voters, OFFLINE);
+
+        cluster.local.kill(10);
+        cluster.await(
+                Duration.ofMillis(200),
+                running.stream().filter(number -> number != 10).toList(),
+                List.of(10),
+                OFFLINE);
+        assertTrue(
+                Set.of("n9", "n11").contains(cluster.status(18, 10).reportedBy().orElseThrow()));
+        cluster.local.boot(cluster.local.host(10));
+
+        cluster.await(SECOND, running, running, ONLINE);
+        cluster.assertShown(running, voters, OFFLINE);
+    }
+
+    @Test
+    void withoutQuorumNodeContradictsBadLink() {
+        var cluster = new LargeCluster(20, 11);
+        List<Integer> voters = cluster.voters();
+        cluster.local.together(() -> voters.forEach(cluster.local::kill));
+        cluster.local.run(Duration.ofSeconds(4));
+
+        cluster.local.cut(10, 11);
+        cluster.local.run(Duration.ofSeconds(2));
+        cluster.local.host(18).events.clear();
+        cluster.local.run(Duration.ofSeconds(15));
+
+        cluster.assertShown(List.of(18), List.of(10, 11), ONLINE);
+        assertEquals(List.of(), cluster.stateChanges(List.of(18), cluster.all()));
+    }
+
+    @Test
+    void silentNodeLeavesTheNetworkViewOnlyAfterSomeTime() {
+        var cluster = new LargeCluster(8, 14);
+        cluster.local.host(8).frozen = true;
+
+        cluster.local.run(Duration.ofSeconds(3));
+        assertEquals(Set.of(), cluster.local.host(1).lostNodes);
+        cluster.local.run(Duration.ofSeconds(10));
+        assertEquals(Set.of(LocalCluster.id(8)), cluster.local.host(1).lostNodes);
+    }
+
+    @Test
+    void afterRestartOfTheWholeClusterMissingNodesAreFound() {
+        var cluster = new LargeCluster(20, 12);
+        List<Integer> missing = List.of(4, 10, 11, 12);
+        List<Integer> running = cluster.allExcept(missing);
+
+        cluster.local.together(() -> cluster.all().forEach(cluster.local::kill));
+        cluster.local.together(() -> running.forEach(number -> cluster.local.boot(cluster.local.host(number))));
+
+        cluster.await(Duration.ofSeconds(5), running, missing, OFFLINE);
+        cluster.assertShown(running, running, ONLINE);
+    }
+
+    @Test
+    void clusterThatShrinksToSixMonitorsAllNodesAgain() {
+        var cluster = new LargeCluster(7, 15);
+        List<Integer> others = cluster.allExcept(List.of(4));
+
+        cluster.local.stop(4);
+        cluster.local.editAndWait(1, new TableEdit.Delete(LocalCluster.id(4), false));
+        cluster.local.run(Duration.ofSeconds(3));
+
+        others.forEach(subject ->
+                assertEquals(Optional.empty(), cluster.status(2, subject).reportedBy()));
+        assertEquals(List.of(), cluster.stateChanges(others, others));
+    }
+
+    @Test
+    void allNodesAreMonitoredWhileOneRunsAnOlderVersion() {
+        var cluster = new LargeCluster(10, 13);
+        cluster.local.kill(5);
+        cluster.local.host(5).protocol = Protocol.NEIGHBOURS - 1;
+
+        cluster.local.boot(cluster.local.host(5));
+        cluster.local.run(Duration.ofSeconds(3));
+        cluster.all()
+                .forEach(subject -> assertEquals(
+                        Optional.empty(), cluster.status(9, subject).reportedBy()));
+
+        cluster.local.stop(5);
+        cluster.local.run(Duration.ofSeconds(3));
+        assertEquals(Optional.of("n1"), cluster.status(9, 3).reportedBy());
+        assertEquals(List.of(), cluster.stateChanges(cluster.allExcept(List.of(5)), cluster.allExcept(List.of(5))));
+    }
+}
