@@ -6,7 +6,7 @@ import java.util.Objects;
 /**
  * Timeouts and intervals for joining, merging and connecting. They do not affect failure detection.
  *
- * @param join how long a starting node waits for its admission before it asks again, and a quarter of how long it waits for any response
+ * @param join how long a starting node waits for its admission before it asks again, and a tenth of how long it waits for any response
  * @param mergeMin the minimum interval between two searches for other partitions of the cluster
  * @param mergeMax the usual interval between two searches; a partitioned cluster merges within about three of them
  * @param merge the timeout of a merge
@@ -24,7 +24,7 @@ public record ChannelTiming(
         Duration resuspect) {
 
     /** For nodes in one data centre. */
-    public static final ChannelTiming DEFAULT = ofMillis(400, 400, 1_000, 2_000, 300, 500, 1_000);
+    public static final ChannelTiming DEFAULT = ofMillis(400, 400, 1_000, 2_000, 300, 1_500, 1_000);
 
     /** For nodes on one switch with low and stable latency. */
     public static final ChannelTiming FAST = ofMillis(200, 150, 400, 1_000, 250, 250, 400);

@@ -4,6 +4,7 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.WireException;
+import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.node.NodeId;
 import java.util.Collection;
 import java.util.HashSet;
@@ -364,8 +365,8 @@ public final class JGroupsChannel implements Channel {
         }
 
         /**
-         * Introduces this node to new members, and opens a connection whose end indicates the death of the peer. Only one of two nodes
-         * connects.
+         * Introduces this node to members that are not identified yet. In a small cluster, it also opens a connection to each member, whose end
+         * indicates the death of the peer; only one of two nodes connects. In a large one, connections are opened when they are needed.
          */
         private void greet() {
             List<Address> due;
@@ -379,8 +380,8 @@ public final class JGroupsChannel implements Channel {
 
         private boolean isToGreet(Address member) {
             boolean unknown = addressBook.ownerOf(member).isEmpty();
-            boolean ours =
-                    link.address().filter(own -> own.compareTo(member) < 0).isPresent();
+            boolean ours = members.size() <= Ring.MAX_SMALL_CLUSTER
+                    && link.address().filter(own -> own.compareTo(member) < 0).isPresent();
             return (unknown || ours) && !greeted.contains(member) && link.isReachable(member);
         }
 

@@ -64,6 +64,7 @@ final class ManagedChannel implements FrameLink {
             PeerDiscovery peers = new PeerDiscovery(lookupThreads, random, threads::nowNanos);
             TcpTransport tcp = new TcpTransport(listener, threads, policy, options.keys(), peers::unreachable);
             peers.setOwnAddresses(tcp::isSelf);
+            peers.setConnectedAddresses(tcp::isConnectedTo);
             tcp.onConnect(peers::connected);
             peers.onMissingNode(tcp::wakeTimer);
             peers.onDiscoveryRequest(listener::discoveryRequested);
@@ -154,12 +155,7 @@ final class ManagedChannel implements FrameLink {
         if (discovery instanceof PeerDiscovery peers && transport instanceof TcpTransport tcp) {
             long millis = options.timing().callInterval().toMillis();
             Future<?> unused = tcp.getTimer()
-                    .scheduleWithFixedDelay(
-                            () -> peers.callAbsentNodes(tcp::isConnectedTo),
-                            millis,
-                            millis,
-                            TimeUnit.MILLISECONDS,
-                            false);
+                    .scheduleWithFixedDelay(peers::callAbsentNodes, millis, millis, TimeUnit.MILLISECONDS, false);
         }
     }
 

@@ -1,10 +1,12 @@
 package io.arewealive.core.network;
 
+import io.arewealive.core.consensus.liveness.Ring;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.StreamSupport;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.Event;
@@ -42,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * address has responded or cannot be reached.
  *
  * <p>The traffic of an idle cluster grows at most linearly with the number of nodes. Only one randomly chosen member of the view is
- * contacted, and only in some searches, to notice that it has another view. Of the addresses in a response, only the coordinator is
+ * contacted, and only in some searches, to notice that it has another view; a member that is connected already is preferred. A starting node
+ * asks a few addresses first, and the rest only if none of them responds. Of the addresses in a response, only the coordinator is
  * forwarded to the merge protocol, because that protocol sends a message to each address it receives, and only coordinators merge.
  */
 final class PeerDiscovery extends Discovery {
@@ -67,7 +71,10 @@ final class PeerDiscovery extends Discovery {
      * The number of times to wait for responses to the initial search. A node that receives none creates its own view, which must then be
      * merged; on a busy machine that takes longer than waiting.
      */
-    private static final int MAX_QUICK_ATTEMPTS = 4;
+    private static final int MAX_QUICK_ATTEMPTS = 10;
+
+    /** The number of addresses that a starting node asks first. */
+    private static final int FIRST_CONTACTS = Ring.MAX_SMALL_CLUSTER;
 
     /** The number of members that call absent nodes. The oldest ones do, since they have seen the most nodes. */
     private static final int CALLERS = 3;
@@ -82,6 +89,7 @@ final class PeerDiscovery extends Discovery {
     private volatile Predicate<IpAddress> self = address -> false;
     private volatile BiConsumer<PeerAddress, List<InetAddress>> resolutionListener = (peer, addresses) -> {};
     private volatile Consumer<Address> requestListener = caller -> {};
+    private volatile Predicate<PhysicalAddress> isConnected = address -> false;
     private volatile Runnable missingListener = () -> {};
     private volatile List<PeerAddress> peers = List.of();
     private volatile @Nullable Search currentSearch;
@@ -98,6 +106,11 @@ final class PeerDiscovery extends Discovery {
     /** Sets the test for the addresses of this node, which are never contacted. */
     void setOwnAddresses(Predicate<IpAddress> ownAddresses) {
         self = ownAddresses;
+    }
+
+    /** Sets the test for the addresses to which there is a connection. */
+    void setConnectedAddresses(Predicate<PhysicalAddress> connected) {
+        isConnected = connected;
     }
 
     /** Sets the listener for name lookups, called in each search; the list is empty if the name cannot be resolved. */
@@ -124,14 +137,15 @@ final class PeerDiscovery extends Discovery {
         }
     }
 
-    /** Sends a discovery request to the {@link AbsentNodes}. Does not block. */
-    void callAbsentNodes(Predicate<PhysicalAddress> isConnected) {
+    /** Sends a discovery request to the {@link AbsentNodes}. In a large cluster, a member without a connection is not absent. Does not block. */
+    void callAbsentNodes() {
         View current = view;
         if (current == null || current.getMembers().indexOf(local_addr) >= CALLERS) {
             return;
         }
-        rememberMembers();
-        for (PhysicalAddress address : absentNodes.toCall(isConnected)) {
+        Set<PhysicalAddress> members = Set.copyOf(rememberMembers());
+        boolean isLarge = current.size() > Ring.MAX_SMALL_CLUSTER;
+        for (PhysicalAddress address : absentNodes.toCall(isConnected.or(each -> isLarge && members.contains(each)))) {
             missingListener.run();
             sendRequest(address, question(null), false);
         }
@@ -193,6 +207,10 @@ final class PeerDiscovery extends Discovery {
         Object result = super.down(event);
         if (event.getType() == Event.FIND_INITIAL_MBRS && result instanceof Responses found) {
             long millis = event.getArg();
+            Search search = currentSearch;
+            if (search != null && !found.isDone()) {
+                search.askPostponed();
+            }
             for (int i = 1; i < MAX_QUICK_ATTEMPTS && found.isEmpty() && !found.isDone(); i++) {
                 found.waitFor(millis);
             }
@@ -235,7 +253,9 @@ final class PeerDiscovery extends Discovery {
         super.addResponse(response, overwrite);
         silentAddresses.responded(response.getPhysicalAddr());
         Search search = currentSearch;
-        if (search != null && response.getPhysicalAddr() != null) {
+        // a member responds with all members in any order, and the search must not end before the coordinator is among
+        // them
+        if (search != null && response.getPhysicalAddr() != null && !response.isServer()) {
             search.done(response.getPhysicalAddr());
         }
     }
@@ -339,17 +359,21 @@ final class PeerDiscovery extends Discovery {
         private final PingData question;
         private final List<PhysicalAddress> members = rememberMembers();
         private final Set<PhysicalAddress> contacted = new HashSet<>();
+        private final List<PhysicalAddress> postponed = new ArrayList<>();
         private final Set<Object> open = new HashSet<>(Set.of(this));
 
         Search(boolean initial, Responses responses, PingData question) {
             this.initial = initial;
-            this.left = initial ? Integer.MAX_VALUE : MAX_CONTACTS_PER_SEARCH;
+            this.left = initial ? FIRST_CONTACTS : MAX_CONTACTS_PER_SEARCH;
             this.responses = responses;
             this.question = question;
         }
 
         void excludeMembers(int butSome) {
-            shuffled(members).stream().skip(butSome).forEach(contacted::add);
+            shuffled(members).stream()
+                    .sorted(Comparator.comparing(isConnected.negate()::test))
+                    .skip(butSome)
+                    .forEach(contacted::add);
         }
 
         void ask(PeerAddress peer) {
@@ -399,6 +423,9 @@ final class PeerDiscovery extends Discovery {
 
         void ask(PhysicalAddress address) {
             synchronized (this) {
+                if (left == 0 && initial) {
+                    postponed.add(address);
+                }
                 if (left == 0
                         || !contacted.add(address)
                         || (address instanceof IpAddress ip && self.test(ip))
@@ -411,8 +438,29 @@ final class PeerDiscovery extends Discovery {
             sendRequest(address, question, initial);
         }
 
+        /** Asks the addresses that the initial search has left out. Returns whether there were any. */
+        boolean askPostponed() {
+            List<PhysicalAddress> rest;
+            synchronized (this) {
+                rest = List.copyOf(postponed);
+                postponed.clear();
+                left = Integer.MAX_VALUE;
+            }
+            if (rest.isEmpty()) {
+                return false;
+            }
+            open(rest);
+            rest.forEach(this::ask);
+            done(rest);
+            return true;
+        }
+
         void allAsked() {
             done(this);
+        }
+
+        private boolean hasCoordinator() {
+            return StreamSupport.stream(responses.spliterator(), false).anyMatch(PingData::isCoord);
         }
 
         private synchronized void open(Object what) {
@@ -424,7 +472,7 @@ final class PeerDiscovery extends Discovery {
             synchronized (this) {
                 last = open.remove(what) && open.isEmpty();
             }
-            if (last && initial) {
+            if (last && initial && (hasCoordinator() || !askPostponed())) {
                 responses.done();
             }
         }

@@ -16,6 +16,7 @@ import org.jgroups.protocols.NAKACK4;
 import org.jgroups.protocols.NoBundler;
 import org.jgroups.protocols.TP;
 import org.jgroups.protocols.UNICAST4;
+import org.jgroups.stack.LargestWinningPolicy;
 import org.jgroups.stack.Protocol;
 
 /** Configures the JGroups protocols; comments give the reasons for values that differ from the defaults. */
@@ -26,7 +27,7 @@ final class ProtocolStack {
     private static final int WORKER_IDLE_MILLIS = 5_000;
     private static final int WINDOW = 128;
     private static final int RETRANSMIT_MILLIS = 1_000; // little is lost over TCP, and each check costs CPU time
-    private static final int MAX_JOIN_ATTEMPTS = 10;
+    private static final int MAX_JOIN_ATTEMPTS = 25;
     private static final int LEAVE_MILLIS = 300;
 
     private ProtocolStack() {}
@@ -111,6 +112,8 @@ final class ProtocolStack {
                 .setLeaveTimeout(LEAVE_MILLIS)
                 .logCollectMessages(false)
                 .logViewWarnings(false);
+        membership.setMembershipChangePolicy(
+                new LargestWinningPolicy()); // a new coordinator has to connect to all members
         NAKACK4 broadcast = new NAKACK4();
         broadcast.capacity(WINDOW).logDiscardMessages(false).logNotFoundMessages(false);
         broadcast.setXmitInterval(RETRANSMIT_MILLIS);

@@ -1,6 +1,7 @@
 package io.arewealive.core.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.Message;
 import org.jgroups.View;
+import org.jgroups.protocols.PingData;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.Responses;
@@ -69,6 +71,59 @@ class PeerDiscoveryTest {
         assertTrue(!responses.isDone());
         discovery.unreachable(transport.addresses.get(1));
         assertTrue(responses.isDone());
+    }
+
+    /** A search that ends without the coordinator makes the node create a view of its own, which must be merged later. */
+    @Test
+    void searchContinuesUntilMemberHasNamedTheCoordinator() {
+        discovery.peers(FIVE.subList(0, 1));
+        Responses responses = discovery.findMembers(null, true, false, 0);
+
+        discovery.addResponse(new PingData(UUID.randomUUID(), true, "member", transport.addresses.get(0)), true);
+        assertFalse(responses.isDone());
+        discovery.addResponse(
+                new PingData(UUID.randomUUID(), true, "coordinator", new IpAddress(7900)).coord(true), false);
+
+        assertTrue(responses.isDone());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {7, 20, 300})
+    void startingNodeAsksTheOtherAddressesOnlyIfTheFirstOnesFail(int count) {
+        discovery.peers(rows(count));
+        Responses responses = search();
+        assertEquals(6, transport.contacted.size());
+
+        List.copyOf(transport.addresses).forEach(discovery::unreachable);
+        assertEquals(count, new HashSet<>(transport.contacted).size());
+        assertFalse(responses.isDone());
+
+        List.copyOf(transport.addresses).forEach(discovery::unreachable);
+        assertTrue(responses.isDone());
+        assertEquals(count, transport.contacted.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1", "6, 4", "7, 0", "100, 0"})
+    void onlySmallClusterCallsMembersWithoutConnection(int members, int called) {
+        installView(members);
+        discovery.setConnectedAddresses(new IpAddress(7801)::equals);
+
+        discovery.callAbsentNodes();
+
+        assertEquals(called, transport.addresses.size());
+    }
+
+    @Test
+    void periodicSearchOpensNoConnectionToMember() {
+        installView(50);
+        discovery.setConnectedAddresses(new IpAddress(7820)::equals);
+
+        for (int i = 0; i < 40; i++) {
+            discovery.findMembers(null, false, new Responses(false));
+        }
+
+        assertEquals(Set.of(new IpAddress(7820)), new HashSet<>(transport.addresses));
     }
 
     @Test
