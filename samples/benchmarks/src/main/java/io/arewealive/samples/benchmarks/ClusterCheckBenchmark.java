@@ -26,7 +26,6 @@ final class ClusterCheckBenchmark {
     private static final int MAX_DEFAULT_PROFILE_SIZE = 30;
 
     private static final String CHECK = "{\"hosts\":{\"type\":\"file_exists\",\"path\":\"/etc/hosts\"}}";
-    private static final Path SERF = Path.of("/usr/bin/serf");
 
     private final BenchmarkContext context;
 
@@ -37,7 +36,7 @@ final class ClusterCheckBenchmark {
     void measure() throws IOException, InterruptedException {
         for (int size : SIZES) {
             measureAwa(size);
-            if (Files.isExecutable(SERF)) {
+            if (Files.isExecutable(SerfCluster.PROGRAM)) {
                 measureSerf(size);
             }
         }
@@ -111,35 +110,15 @@ final class ClusterCheckBenchmark {
 
     private void measureSerf(int size) throws IOException, InterruptedException {
         Path directory = context.createDirectory("serf-" + size);
-        List<RecordedProcess> agents = new ArrayList<>();
-        try {
-            String first = "127.0.0.1:" + LoopbackPorts.free();
-            String rpc = "127.0.0.1:" + LoopbackPorts.free();
-            for (int i = 1; i <= size; i++) {
-                List<String> command = new ArrayList<>(List.of(
-                        SERF.toString(),
-                        "agent",
-                        "-node=n" + i,
-                        "-bind=" + (i == 1 ? first : "127.0.0.1:" + LoopbackPorts.free()),
-                        "-rpc-addr=" + (i == 1 ? rpc : "127.0.0.1:" + LoopbackPorts.free()),
-                        "-event-handler=query:hosts=test -e /etc/hosts && echo ok"));
-                if (i > 1) {
-                    command.add("-join=" + first);
-                }
-                agents.add(RecordedProcess.start("serf-n" + i, directory.resolve("n" + i), command));
-                int expected = i;
-                if (i == 1 || i % START_BATCH_SIZE == 0) { // an agent that cannot join exits
-                    Wait.until(expected + " Serf agents", Duration.ofMillis(200), () -> members(rpc) == expected);
-                }
-            }
-            Wait.until(size + " Serf agents", Duration.ofMillis(500), () -> members(rpc) == size);
+        try (var serf = new SerfCluster(directory)) {
+            serf.start(size, "-event-handler=query:hosts=test -e /etc/hosts && echo ok");
             Thread.sleep(Duration.ofSeconds(5).toMillis());
             List<Double> times = new ArrayList<>();
             for (int i = 0; i < QUERIES; i++) {
                 RecordedProcess query = RecordedProcess.start(
                         "serf-query",
                         directory.resolve("query" + i),
-                        List.of(SERF.toString(), "query", "-rpc-addr=" + rpc, "-timeout=15s", "hosts"));
+                        List.of(SerfCluster.PROGRAM.toString(), "query", serf.rpcOption(), "-timeout=15s", "hosts"));
                 long[] lastNanos = {query.startNanos()};
                 int[] responses = {0};
                 query.await("the responses of all agents", query.startNanos(), line -> {
@@ -153,17 +132,6 @@ final class ClusterCheckBenchmark {
                 query.close();
             }
             context.report().addResult(size + MeasurementNames.SERF_QUERY, "ms", "shipped", times);
-        } finally {
-            agents.forEach(RecordedProcess::close);
-        }
-    }
-
-    private static long members(String rpc) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(SERF.toString(), "members", "-rpc-addr=" + rpc).start();
-        try (var reader = process.inputReader()) {
-            long alive = reader.lines().filter(line -> line.contains("alive")).count();
-            process.waitFor();
-            return alive;
         }
     }
 }

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Measures how long many servers on one machine take to form a cluster, and how much CPU time, memory and threads each one uses at rest.
+ * Measures how long many servers on one machine take to form a cluster, how much CPU time, memory and threads each one uses at rest, and how
+ * soon a failure is known. As many Serf agents are measured for comparison.
  */
 final class LargeClusterBenchmark {
 
@@ -17,6 +18,9 @@ final class LargeClusterBenchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int SETTLE_MILLIS = 20_000;
+    private static final int PAUSE_MILLIS = 5_000;
+    private static final int WATCHED_SERVERS = 8;
+    private static final String SERF = "Serf";
 
     private final BenchmarkContext context;
 
@@ -25,12 +29,14 @@ final class LargeClusterBenchmark {
     }
 
     void measure() throws IOException, InterruptedException {
-        for (String profile : context.profiles()) {
-            for (int size : context.options().crowd()) {
+        for (int size : context.options().crowd()) {
+            String label = size + " servers, ";
+            for (String profile : context.profiles()) {
                 try (var cluster = AwaCluster.onLoopback(context, profile, size)) {
-                    measure(cluster.servers(), size + " servers, ", profile);
+                    measure(cluster.servers(), label, profile);
                 }
             }
+            context.measurePeer(SERF, () -> measureSerf(size, label));
         }
     }
 
@@ -62,7 +68,22 @@ final class LargeClusterBenchmark {
                         "ms",
                         profile,
                         List.of(Wait.millis(begin, System.nanoTime())));
-        measureResources(servers, label, profile);
+        Resources used =
+                measureResources(servers.stream().map(AwaServerProcess::pid).toList());
+        int leader = servers.stream()
+                .map(AwaServerProcess::name)
+                .toList()
+                .indexOf(servers.get(0).remote().status().leader().orElseThrow());
+        context.report().addResult(label + MeasurementNames.CLUSTER_CPU, "s", profile, used.cpu());
+        context.report()
+                .addResult(
+                        label + MeasurementNames.CLUSTER_LEADER_CPU,
+                        "s",
+                        profile,
+                        List.of(used.cpu().get(leader)));
+        context.report().addResult(label + MeasurementNames.CLUSTER_THREADS, "threads", profile, used.threads());
+        context.report().addResult(label + MeasurementNames.CLUSTER_MEMORY, "MiB", profile, used.memory());
+        measureFaults(servers, label, profile);
     }
 
     private static boolean awaitAll(List<AwaServerProcess> observers, int size) throws InterruptedException {
@@ -80,24 +101,80 @@ final class LargeClusterBenchmark {
         return observer.remote().status().summary().online() == size;
     }
 
-    private void measureResources(List<AwaServerProcess> servers, String label, String profile)
+    /** An observer is killed and another one stopped. Watching costs a JMX connection, so only some servers are watched. */
+    private void measureFaults(List<AwaServerProcess> servers, String label, String profile)
             throws IOException, InterruptedException {
+        List<AwaServerProcess> watched = new ArrayList<>();
+        int step = Math.max(1, servers.size() / WATCHED_SERVERS);
+        for (int i = 0; i < servers.size() - 2; i += step) {
+            servers.get(i).disconnect();
+            servers.get(i).connect();
+            watched.add(servers.get(i));
+        }
+        Thread.sleep(PAUSE_MILLIS);
+        AwaServerProcess hanging = servers.get(servers.size() - 1);
+        long begin = System.nanoTime();
+        hanging.signal("STOP");
+        double hang = Wait.millis(begin, AwaCluster.awaitOffline(watched, hanging.name(), begin));
+        hanging.signal("CONT");
+        Thread.sleep(PAUSE_MILLIS);
+        AwaServerProcess killed = servers.get(servers.size() - 2);
+        begin = System.nanoTime();
+        killed.kill();
+        double crash = Wait.millis(begin, AwaCluster.awaitOffline(watched, killed.name(), begin));
+        context.report().addResult(label + MeasurementNames.HANG_DETECTED, "ms", profile, List.of(hang));
+        context.report().addResult(label + MeasurementNames.CRASH_DETECTED, "ms", profile, List.of(crash));
+    }
+
+    private void measureSerf(int size, String label) throws IOException, InterruptedException {
+        try (var serf = new SerfCluster(context.createDirectory("serf-" + size))) {
+            serf.start(size);
+            List<RecordedProcess> agents = serf.agents();
+            Resources used =
+                    measureResources(agents.stream().map(RecordedProcess::pid).toList());
+            context.report().addPeerResult(label + MeasurementNames.CLUSTER_CPU, "s", SERF, used.cpu());
+            context.report().addPeerResult(label + MeasurementNames.CLUSTER_THREADS, "threads", SERF, used.threads());
+            context.report().addPeerResult(label + MeasurementNames.CLUSTER_MEMORY, "MiB", SERF, used.memory());
+            RecordedProcess victim = agents.get(size - 1);
+            long begin = System.nanoTime();
+            victim.kill();
+            double slowest = 0;
+            for (RecordedProcess agent : agents.subList(0, size - 1)) {
+                long noticed = agent.await(
+                        "the failure", begin, line -> line.contains("EventMemberFailed: " + victim.name() + " "));
+                slowest = Math.max(slowest, Wait.millis(begin, noticed));
+            }
+            context.report().addPeerResult(label + MeasurementNames.CRASH_DETECTED, "ms", SERF, List.of(slowest));
+        }
+    }
+
+    /** The CPU seconds per minute, threads and mebibytes of each process. */
+    private record Resources(List<Double> cpu, List<Double> threads, List<Double> memory) {}
+
+    private Resources measureResources(List<Long> pids) throws IOException, InterruptedException {
         Thread.sleep(SETTLE_MILLIS);
-        List<Double> before = servers.stream().map(AwaServerProcess::cpuSeconds).toList();
+        List<Double> before =
+                pids.stream().map(LargeClusterBenchmark::cpuSeconds).toList();
         long millis = context.options().idle().toMillis();
         Thread.sleep(millis);
-        List<Double> cpu = new ArrayList<>();
-        List<Double> threads = new ArrayList<>();
-        List<Double> memory = new ArrayList<>();
-        for (int i = 0; i < servers.size(); i++) {
-            Path process = Path.of("/proc", Long.toString(servers.get(i).pid()));
-            cpu.add((servers.get(i).cpuSeconds() - before.get(i)) * 60_000 / millis);
-            threads.add(countThreads(process));
-            memory.add(proportionalMebibytes(process));
+        var used = new Resources(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (int i = 0; i < pids.size(); i++) {
+            used.cpu().add((cpuSeconds(pids.get(i)) - before.get(i)) * 60_000 / millis);
         }
-        context.report().addResult(label + MeasurementNames.CLUSTER_CPU, "s", profile, cpu);
-        context.report().addResult(label + MeasurementNames.CLUSTER_THREADS, "threads", profile, threads);
-        context.report().addResult(label + MeasurementNames.CLUSTER_MEMORY, "MiB", profile, memory);
+        for (long pid : pids) {
+            Path process = Path.of("/proc", Long.toString(pid));
+            used.threads().add(countThreads(process));
+            used.memory().add(proportionalMebibytes(process));
+        }
+        return used;
+    }
+
+    private static double cpuSeconds(long pid) {
+        return ProcessHandle.of(pid)
+                        .flatMap(process -> process.info().totalCpuDuration())
+                        .orElseThrow()
+                        .toMillis()
+                / 1e3;
     }
 
     private static double countThreads(Path process) throws IOException {

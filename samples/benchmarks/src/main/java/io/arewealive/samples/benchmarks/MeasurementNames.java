@@ -40,6 +40,7 @@ final class MeasurementNames {
     static final String WRITE_MEMORY_GROWTH = "resident memory gained by a million writes";
     static final String CLUSTER_FORMATION = "from the last start until three show all Online";
     static final String CLUSTER_CPU = "CPU seconds a minute of each, at rest";
+    static final String CLUSTER_LEADER_CPU = "CPU seconds a minute of the Raft leader, at rest";
     static final String CLUSTER_THREADS = "threads of each, at rest";
     static final String CLUSTER_MEMORY = "memory of each, at rest (PSS)";
     static final String CONTENTION_PREFIX = "8 busy threads: ";

@@ -112,6 +112,10 @@ final class RecordedProcess implements AutoCloseable {
                         .toList());
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     void kill() {
         process.destroyForcibly();
     }
