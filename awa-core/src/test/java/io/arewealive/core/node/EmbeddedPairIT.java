@@ -9,11 +9,13 @@ import io.arewealive.command.Outcome;
 import io.arewealive.kv.KvValue;
 import io.arewealive.proof.Ports;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.hsqldb.jdbc.JDBCDataSource;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,15 @@ class EmbeddedPairIT {
 
     private final List<Integer> ports = Ports.free(2);
     private final JDBCDataSource database = new JDBCDataSource();
+
+    /** An open database keeps the timer thread of HSQLDB, which later tests in this JVM would take for one that a node has left behind. */
+    @AfterEach
+    void closeDatabase() throws SQLException {
+        try (var connection = database.getConnection();
+                var statement = connection.createStatement()) {
+            statement.execute("SHUTDOWN");
+        }
+    }
 
     @Test
     void remainingInstanceAcceptsWrites() {

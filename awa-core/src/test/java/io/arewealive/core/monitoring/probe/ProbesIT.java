@@ -192,10 +192,17 @@ class ProbesIT {
     @Test
     void checksDatabaseWithStatement() throws Exception {
         assertEquals(
-                Finding.RUNNING, probe(Map.of("probe", "jdbc", "url", "jdbc:hsqldb:mem:probe", "query", "VALUES 1")));
+                Finding.RUNNING,
+                probe(Map.of("probe", "jdbc", "url", "jdbc:hsqldb:mem:probe;shutdown=true", "query", "VALUES 1")));
         assertEquals(
                 StateCode.STATEMENT_FAILED,
-                probe(Map.of("probe", "jdbc", "url", "jdbc:hsqldb:mem:probe", "query", "SELECT 1 FROM orders"))
+                probe(Map.of(
+                                "probe",
+                                "jdbc",
+                                "url",
+                                "jdbc:hsqldb:mem:probe;shutdown=true",
+                                "query",
+                                "SELECT 1 FROM orders"))
                         .code());
         assertThrows(
                 SQLException.class,
