@@ -11,6 +11,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.OptionalLong;
 
 /** Builds the cluster status as observed by this node. Called from the node's loop only. */
 final class StatusBuilder {
+    /** For how long the latency of a distant node is shown. It is measured only for the status request of a client. */
+    private static final long DISTANT_LATENCY_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final MachineContext context;
     private final Quorum quorum;
@@ -103,12 +106,11 @@ final class StatusBuilder {
         Optional<Peer> peer = context.liveness.peer(id);
         NodeState state = peer.map(Peer::state).orElse(NodeState.UNKNOWN);
         Optional<NodeFacts> facts = Optional.ofNullable(context.facts.get(id));
-        Optional<MachineContext.RoundTrip> reach = context.liveness.isMonitored(id)
-                        && peer.filter(Peer::isExpected).isPresent()
-                ? Optional.ofNullable(context.roundTrips.get(id))
-                : Optional.empty();
-        OptionalLong version = optional(facts.map(NodeFacts::version));
         boolean isDistant = !context.liveness.isMonitored(id);
+        Optional<MachineContext.RoundTrip> reach = peer.filter(Peer::isExpected)
+                .map(expected -> context.roundTrips.get(id))
+                .filter(measured -> !isDistant || context.now.nanos() - measured.sentNanos() < DISTANT_LATENCY_NANOS);
+        OptionalLong version = optional(facts.map(NodeFacts::version));
         Optional<MachineContext.FactsReceipt> receipt = Optional.ofNullable(context.factsReceipts.get(id));
         long factsAgeMillis = receipt.map(each -> (context.now.nanos() - each.atNanos()) / 1_000_000)
                 .orElse(0L);

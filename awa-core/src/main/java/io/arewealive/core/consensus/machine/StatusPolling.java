@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Requests the status of other nodes: of the monitored nodes and the voters for a client that wants the cluster status, of single nodes whose
+ * Requests the status of other nodes: of all nodes for a client that wants the cluster status, of single nodes whose
  * state is in doubt, and every two seconds of the monitored nodes, so that latency and clock offset are always available. Called from the node's loop only.
  */
 final class StatusPolling {
@@ -29,6 +29,9 @@ final class StatusPolling {
 
     /** If all nodes of a large cluster are monitored, this many are asked at a time, in turn. */
     private static final int MAX_PROBES = 16;
+
+    /** With more nodes, a client's request goes only to the monitored nodes and the voters, because each needs a connection. */
+    private static final int MAX_ASKED_FOR_STATUS = 25;
 
     private static final long TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
     private static final long RETENTION_NANOS = Duration.ofMinutes(1).toNanos();
@@ -55,20 +58,23 @@ final class StatusPolling {
         this.nextProbeNanos = context.now.nanos();
     }
 
-    /** Requests the status of the monitored nodes and the voters for a client. */
+    /** Requests the status of other nodes for a client. */
     void askAll(long token, long timeoutNanos) {
         Set<NodeId> open = new HashSet<>();
-        context.liveness.peers().stream().filter(this::isAskedForStatus).forEach(peer -> {
-            ask(peer.id());
-            if (peer.isExpected()) {
-                open.add(peer.id());
-            }
-        });
+        boolean asksAll = context.liveness.in(NodeState.ONLINE).size() < MAX_ASKED_FOR_STATUS;
+        context.liveness.peers().stream()
+                .filter(peer -> asksAll || isAlwaysAsked(peer))
+                .forEach(peer -> {
+                    ask(peer.id());
+                    if (peer.isExpected()) {
+                        open.add(peer.id());
+                    }
+                });
         long now = context.now.nanos();
         rounds.add(new Round(token, now, now + timeoutNanos, context.totalDelayNanos(), open));
     }
 
-    private boolean isAskedForStatus(Peer peer) {
+    private boolean isAlwaysAsked(Peer peer) {
         return context.liveness.isMonitored(peer.id())
                 || context.raft.membership().isVoter(peer.id());
     }

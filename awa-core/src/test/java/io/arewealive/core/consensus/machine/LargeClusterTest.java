@@ -93,20 +93,20 @@ class LargeClusterTest {
 
     @Test
     void statusRequestShowsTheFullDiskOfDistantNodeWithoutContactingIt() {
-        var cluster = new LargeCluster(20, 2);
-        cluster.local.fillDisk(18);
+        var cluster = new LargeCluster(26, 2);
+        cluster.local.fillDisk(22);
         cluster.local.writeAndWait(1, new KvWrite.Unset("key"));
         cluster.local.run(SECOND);
-        long connections = cluster.local.connectionCount(18);
+        long connections = cluster.local.connectionCount(22);
 
-        long token = cluster.local.request(10, t -> new Input.QueryStatus(t, SECOND.toNanos()));
+        long token = cluster.local.request(12, t -> new Input.QueryStatus(t, SECOND.toNanos()));
         cluster.local.run(AT_ONCE);
 
         var status = (ClusterStatus)
-                Objects.requireNonNull(cluster.local.host(10).answers.get(token));
+                Objects.requireNonNull(cluster.local.host(12).answers.get(token));
         assertEquals(
-                List.of("n18"), status.problems().stream().map(Problem::subject).toList());
-        assertEquals(connections, cluster.local.connectionCount(18));
+                List.of("n22"), status.problems().stream().map(Problem::subject).toList());
+        assertEquals(connections, cluster.local.connectionCount(22));
     }
 
     @ParameterizedTest
