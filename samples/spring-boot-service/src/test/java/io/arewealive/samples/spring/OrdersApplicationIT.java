@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs two processes with the commands of the sample's README, but at an address of their own. */
@@ -35,7 +36,7 @@ class OrdersApplicationIT {
     private final String address = "127.32." + random.nextInt(256) + "." + (1 + random.nextInt(254));
     private final List<Instance> all = new ArrayList<>();
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // keeps the logs of the instances after a failure
     Path home;
 
     /** An application process, from its start to its end. */
