@@ -1,9 +1,9 @@
 package io.arewealive.core.node;
 
+import static io.arewealive.core.node.Replacements.rule;
+
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /**
  * Replaces commands of the launcher in messages by the corresponding Java calls, for a node that is embedded in an application. Messages are
@@ -13,7 +13,7 @@ final class EmbeddedWording implements UnaryOperator<String> {
     private static final String VALUE = "([^\\s,;)]+)";
 
     /** In the order in which they are applied. Commands without a Java call, such as {@code awa recover}, remain. */
-    private final List<Map.Entry<Pattern, String>> replacements = List.of(
+    private final Replacements replacements = new Replacements(List.of(
             rule("awa server --witness --join " + VALUE, "witness().join(\"$1\")"),
             rule(" --name node-2 --data node-2, and the same with node-3", ""),
             rule("awa server --join " + VALUE, "join(\"$1\")"),
@@ -62,20 +62,10 @@ final class EmbeddedWording implements UnaryOperator<String> {
                     "command(\"{level:'$1s', command:{action:'$2', group:'$3'}}\")"),
             rule("awa keys renew", "command(\"{level:'keys', command:{action:'renew'}}\")"),
             rule("run awa status", "call status()"),
-            rule("awa status", "status()"));
-
-    private static Map.Entry<Pattern, String> rule(String command, String call) {
-        return Map.entry(Pattern.compile(command), call);
-    }
+            rule("awa status", "status()")));
 
     @Override
     public String apply(String message) {
-        String text = message;
-        if (text.contains("awa ") || text.contains("--")) {
-            for (Map.Entry<Pattern, String> replacement : replacements) {
-                text = replacement.getKey().matcher(text).replaceAll(replacement.getValue());
-            }
-        }
-        return text;
+        return replacements.apply(message);
     }
 }

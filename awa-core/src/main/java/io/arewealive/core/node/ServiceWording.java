@@ -1,9 +1,9 @@
 package io.arewealive.core.node;
 
+import static io.arewealive.core.node.Replacements.rule;
+
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /** Replaces {@code awa server} and its options in messages by {@code awa join}, for a server that runs as the systemd service of the packages. */
 final class ServiceWording implements UnaryOperator<String> {
@@ -13,7 +13,7 @@ final class ServiceWording implements UnaryOperator<String> {
     private static final String REPLACE = JOIN + ", with --replace";
 
     /** In the order in which they are applied. */
-    private final List<Map.Entry<Pattern, String>> replacements = List.of(
+    private final Replacements replacements = new Replacements(List.of(
             rule(
                     "start two more nodes on this host with: awa server .*",
                     "set awa.bind and awa.node.host to an address that other hosts reach; then run on two of them "
@@ -28,20 +28,10 @@ final class ServiceWording implements UnaryOperator<String> {
                     "Start it with an empty data directory, --name " + VALUE + " and --replace" + SETTINGS,
                     "Run on its host " + REPLACE),
             rule("start it with an empty one, --name " + VALUE + " and --replace", "run on its host " + REPLACE),
-            rule("start them with empty data directories and --join", "run on their hosts " + JOIN));
-
-    private static Map.Entry<Pattern, String> rule(String original, String replacement) {
-        return Map.entry(Pattern.compile(original), replacement);
-    }
+            rule("start them with empty data directories and --join", "run on their hosts " + JOIN)));
 
     @Override
     public String apply(String message) {
-        String text = message;
-        if (text.contains("awa server") || text.contains("--")) {
-            for (Map.Entry<Pattern, String> replacement : replacements) {
-                text = replacement.getKey().matcher(text).replaceAll(replacement.getValue());
-            }
-        }
-        return text;
+        return replacements.apply(message);
     }
 }

@@ -220,7 +220,7 @@ public final class FailureDetector {
      * does not apply here: silence for {@code suspect} plus {@code confirm} is enough.
      */
     public Optional<Transition> unanswered(NodeId id, Now now) {
-        long enough = timing.suspect().plus(timing.confirm()).toNanos();
+        long enough = timing.detection().toNanos();
         return peer(id).filter(peer -> peer.isExpected() && now.nanos() - peer.lastHeartbeatNanos() >= enough)
                 .map(peer -> move(peer, NodeState.OFFLINE, "unreachable", now));
     }

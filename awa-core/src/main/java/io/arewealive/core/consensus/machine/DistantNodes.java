@@ -81,16 +81,17 @@ final class DistantNodes {
     void takeOver(Observation reported, boolean isNew) {
         context.liveness
                 .peer(reported.node())
-                .filter(peer -> peer.state() != reported.state() && (context.isLargeCluster || peer.isExpected()))
-                .filter(peer -> !neighbours.isMonitored(peer.id())
-                        || (peer.isExpected()
-                                ? isUnheardLoss(peer, reported)
-                                : isNew || peer.state() == NodeState.UNKNOWN))
+                .filter(peer -> peer.state() != reported.state() && prevails(reported, peer, isNew))
                 .ifPresent(peer -> presence.stateReported(
                         context.liveness.adopt(peer.id(), reported.state(), reported.reason(), context.now)));
     }
 
-    private boolean isUnheardLoss(Peer peer, Observation reported) {
-        return reported.state() != NodeState.ONLINE && !context.wasHeardRecently(peer);
+    /** Returns whether a reported state replaces the one that this node has. */
+    private boolean prevails(Observation reported, Peer peer, boolean isNew) {
+        boolean isDistant = !neighbours.isMonitored(peer.id());
+        if (peer.isExpected()) {
+            return isDistant || (reported.state() != NodeState.ONLINE && !context.wasHeardRecently(peer));
+        }
+        return context.isLargeCluster && (isDistant || isNew || peer.state() == NodeState.UNKNOWN);
     }
 }

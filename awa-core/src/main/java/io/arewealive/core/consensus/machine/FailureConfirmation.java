@@ -4,7 +4,6 @@ import io.arewealive.core.consensus.liveness.FailureDetector;
 import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.NodeConditions;
-import io.arewealive.core.consensus.step.LivenessTiming;
 import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -66,16 +65,12 @@ final class FailureConfirmation {
         for (Observation each : reported) {
             if (context.liveness.peer(each.node()).isPresent()) {
                 Received before = withdrawn.get(each.node());
-                boolean continues = before != null && before.isOnline() == (each.state() == NodeState.ONLINE);
+                long since = before != null && before.isOnline() == (each.state() == NodeState.ONLINE)
+                        ? before.sinceNanos()
+                        : now;
                 observations
                         .computeIfAbsent(each.node(), first -> new TreeMap<>())
-                        .put(
-                                observer,
-                                new Received(
-                                        each.state(),
-                                        each.reason(),
-                                        before != null && continues ? before.sinceNanos() : now,
-                                        now));
+                        .put(observer, new Received(each.state(), each.reason(), since, now));
             }
         }
         return !reported.isEmpty() || !withdrawn.isEmpty();
@@ -117,7 +112,7 @@ final class FailureConfirmation {
     }
 
     private boolean differsFromLog(NodeId node, Received observation) {
-        return observation.isOnline() != context.isOnlineInLog(node);
+        return context.differsFromLog(node, observation.state());
     }
 
     /**
@@ -177,8 +172,7 @@ final class FailureConfirmation {
     }
 
     private long detectionNanos() {
-        LivenessTiming timing = context.tuning.liveness();
-        return timing.suspect().plus(timing.confirm()).toNanos();
+        return context.tuning.liveness().detection().toNanos();
     }
 
     private Map<NodeId, Received> observationsOf(NodeId node) {

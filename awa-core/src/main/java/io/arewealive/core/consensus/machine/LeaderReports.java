@@ -4,7 +4,6 @@ import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
 import io.arewealive.core.consensus.step.MonitoringMessage.Report;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +49,7 @@ final class LeaderReports {
 
     /** Returns whether an observation has been withdrawn. One that the log has merely caught up with needs no further report. */
     private boolean isRetracted(Observation sent, List<Observation> differing) {
-        return !differing.contains(sent) && context.isOnlineInLog(sent.node()) != (sent.state() == NodeState.ONLINE);
+        return !differing.contains(sent) && context.differsFromLog(sent.node(), sent.state());
     }
 
     void tick() {

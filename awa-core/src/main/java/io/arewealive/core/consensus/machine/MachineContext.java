@@ -262,7 +262,12 @@ final class MachineContext {
 
     /** Returns whether this node and the log disagree on whether a node is online. */
     boolean differsFromLog(Peer peer) {
-        return peer.state() != NodeState.UNKNOWN && (peer.state() == NodeState.ONLINE) != isOnlineInLog(peer.id());
+        return peer.state() != NodeState.UNKNOWN && differsFromLog(peer.id(), peer.state());
+    }
+
+    /** Returns whether an observed state and the log disagree on whether a node is online. */
+    boolean differsFromLog(NodeId id, NodeState observed) {
+        return (observed == NodeState.ONLINE) != isOnlineInLog(id);
     }
 
     /** Returns by how many changes the table of another node is behind that of this one. */

@@ -144,12 +144,7 @@ final class StatusPolling {
     /** Declares nodes unreachable that did not reply, if the request lasted at least as long as suspicion and confirmation take. */
     private void markUnreachable(Round round, Consumer<Transition> transitions) {
         long elapsed = context.now.nanos() - round.beginNanos();
-        if (elapsed
-                >= context.tuning
-                        .liveness()
-                        .suspect()
-                        .plus(context.tuning.liveness().confirm())
-                        .toNanos()) {
+        if (elapsed >= context.tuning.liveness().detection().toNanos()) {
             round.awaited()
                     .forEach(id -> context.liveness.unanswered(id, context.now).ifPresent(transitions));
         }

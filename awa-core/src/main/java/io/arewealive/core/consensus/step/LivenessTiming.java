@@ -22,4 +22,9 @@ public record LivenessTiming(Duration beat, Duration suspect, Duration confirm) 
                             + beat.toMillis() + "ms; raise it to at least " + beat.toMillis() * 3 + "ms");
         }
     }
+
+    /** Returns the silence after which a node counts as offline. */
+    public Duration detection() {
+        return suspect.plus(confirm);
+    }
 }

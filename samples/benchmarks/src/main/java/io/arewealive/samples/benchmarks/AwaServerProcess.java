@@ -224,11 +224,7 @@ final class AwaServerProcess implements AutoCloseable {
     }
 
     double cpuSeconds() {
-        return requireProcess()
-                .info()
-                .totalCpuDuration()
-                .map(used -> used.toMillis() / 1e3)
-                .orElseThrow();
+        return BenchmarkEnvironment.cpuSeconds(pid());
     }
 
     long pid() {

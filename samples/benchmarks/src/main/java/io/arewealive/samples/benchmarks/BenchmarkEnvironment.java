@@ -53,4 +53,12 @@ record BenchmarkEnvironment(Instant date, int cores, double load, String java, S
                 .findFirst()
                 .orElseThrow();
     }
+
+    /** Returns the CPU time that a running process has used so far. */
+    static double cpuSeconds(long pid) {
+        return ProcessHandle.of(pid)
+                .flatMap(process -> process.info().totalCpuDuration())
+                .map(used -> used.toMillis() / 1e3)
+                .orElseThrow();
+    }
 }

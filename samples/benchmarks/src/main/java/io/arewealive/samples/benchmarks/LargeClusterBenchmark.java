@@ -154,12 +154,12 @@ final class LargeClusterBenchmark {
     private Resources measureResources(List<Long> pids) throws IOException, InterruptedException {
         Thread.sleep(SETTLE_MILLIS);
         List<Double> before =
-                pids.stream().map(LargeClusterBenchmark::cpuSeconds).toList();
+                pids.stream().map(BenchmarkEnvironment::cpuSeconds).toList();
         long millis = context.options().idle().toMillis();
         Thread.sleep(millis);
         var used = new Resources(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (int i = 0; i < pids.size(); i++) {
-            used.cpu().add((cpuSeconds(pids.get(i)) - before.get(i)) * 60_000 / millis);
+            used.cpu().add((BenchmarkEnvironment.cpuSeconds(pids.get(i)) - before.get(i)) * 60_000 / millis);
         }
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
@@ -167,14 +167,6 @@ final class LargeClusterBenchmark {
             used.memory().add(proportionalMebibytes(process));
         }
         return used;
-    }
-
-    private static double cpuSeconds(long pid) {
-        return ProcessHandle.of(pid)
-                        .flatMap(process -> process.info().totalCpuDuration())
-                        .orElseThrow()
-                        .toMillis()
-                / 1e3;
     }
 
     private static double countThreads(Path process) throws IOException {
