@@ -2,6 +2,7 @@ package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
@@ -21,6 +22,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +37,7 @@ class PlacedPackagesIT {
             d=$(dirname "$0")/..
             mark=$d/$AWA_PACKAGE.$AWA_NODE
             case $1 in
-             start) echo "start $AWA_PACKAGE $AWA_NODE" >>"$d/calls"; touch "$mark" ;;
+             start) echo "start $AWA_PACKAGE $AWA_NODE" >>"$d/calls"; while [ -e "$d/gate" ]; do sleep 0.05; done; touch "$mark" ;;
              stop) [ ! -e "$mark" ] || echo "stop $AWA_PACKAGE $AWA_NODE" >>"$d/calls"; rm -f "$mark" ;;
              status) [ -e "$mark" ] ;;
             esac
@@ -92,6 +96,30 @@ class PlacedPackagesIT {
                     calls("db").stream()
                             .map(call -> call.replaceAll("start db [ab]", "start db"))
                             .toList());
+        }
+    }
+
+    /** The package stops at once, and its next start ends only when the test allows it. */
+    @Test
+    void closeWaitsForTheNextStartOfAPackageThatStopsQuickly() throws Exception {
+        try (var cluster = cluster()) {
+            Awa a = cluster.startAll(18_375, "a", "b", "c").node("a");
+            write(a, PackageRecords.DEFINITIONS.key("db"), KvValue.of("{\"v\":1,\"prefer\":[\"c\"]}"));
+            awaiting().until(() -> nodes(a).equals(Map.of("db", "c")));
+            Path gate = Files.createFile(directory.resolve("gate"));
+
+            var closed = CompletableFuture.runAsync(cluster.nodes.remove("c")::close);
+            awaiting()
+                    .until(() -> calls("db").stream()
+                                    .dropWhile(call -> !call.equals("stop db c"))
+                                    .count()
+                            == 2);
+            try {
+                assertThrows(TimeoutException.class, () -> closed.get(1, TimeUnit.SECONDS));
+            } finally {
+                Files.delete(gate);
+            }
+            closed.get(1, TimeUnit.MINUTES);
         }
     }
 

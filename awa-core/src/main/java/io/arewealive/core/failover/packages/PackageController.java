@@ -401,12 +401,14 @@ public final class PackageController implements AutoCloseable {
     /** Stops the packages on this node and waits until they run on other nodes, at most as long as that should take. */
     @Override
     public void close() {
+        List<PackageRun> held =
+                runs().filter(PackageRun::holds).toList(); // before they are stopped, which may be quick
         closing = true;
         LockSupport.unpark(thread);
         Threads.join(thread, WRITE_TIMEOUT.plus(longestWait()));
         thread.interrupt();
         List.copyOf(parts.keySet()).forEach(this::leave);
-        new ShutdownHandover(threads.node(), this::snapshot, context.nanos()).await(runs().toList());
+        new ShutdownHandover(threads.node(), this::snapshot, context.nanos()).await(runs().toList(), held);
         supervisor.close();
         frozenSupervisor.close();
     }

@@ -33,10 +33,10 @@ final class ShutdownHandover {
      * Waits until the packages are stopped, and then until they run on other nodes, if any can run them.
      *
      * @param runs the runs of packages from whose election this node has withdrawn
+     * @param held the runs that held their package when this node began to close
      */
-    void await(List<PackageRun> runs) {
-        List<PackageRun> held = runs.stream().filter(PackageRun::holds).toList();
-        long end = after(held, PackageRun::longestStop);
+    void await(List<PackageRun> runs, List<PackageRun> held) {
+        long end = after(runs.stream().filter(PackageRun::holds).toList(), PackageRun::longestStop);
         for (PackageRun run : runs) {
             if (!run.awaitEnd(Duration.ofNanos(Math.max(1_000_000, end - nanos.getAsLong())))) {
                 LOG.warn(
