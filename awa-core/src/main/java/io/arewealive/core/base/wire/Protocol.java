@@ -22,8 +22,11 @@ public final class Protocol {
     /** From this version on, the nodes of a large cluster monitor only their neighbours. */
     public static final int NEIGHBOURS = 4;
 
+    /** From this version on, observers of a large cluster pull the log from each other, and receive renewals of leases in batches. */
+    public static final int IDLE_PULLS = 5;
+
     /** The version of this software. */
-    public static final int VERSION = 4;
+    public static final int VERSION = 5;
 
     private Protocol() {}
 }

@@ -107,6 +107,11 @@ public final class FailureDetector {
         return monitored.contains(id);
     }
 
+    /** Returns the nodes whose silence counts, as a view that reflects later changes. */
+    public Set<NodeId> monitoredNodes() {
+        return Collections.unmodifiableSet(monitored);
+    }
+
     /** Returns the states of the nodes whose silence counts. */
     public List<Peer> monitoredPeers() {
         return peersOf(monitored);

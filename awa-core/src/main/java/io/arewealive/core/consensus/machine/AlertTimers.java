@@ -39,6 +39,7 @@ final class AlertTimers {
     private final Map<String, CommandId> pendingCommands = new HashMap<>();
     private Set<NodeId> inMaintenance = Set.of();
     private long transitionCount;
+    private long membershipChangeCount;
     private long nextNanos;
     private long nextWatchNanos;
     private long lastQuorumNanos;
@@ -61,11 +62,19 @@ final class AlertTimers {
         if (nextNanos - context.now.nanos() > 0 && transitionCount == presence.transitionCount()) {
             return;
         }
-        transitionCount = presence.transitionCount();
         pendingCommands.values().removeIf(id -> !submissions.isPending(id));
-        watchAway();
-        watchMaintenance();
-        boolean idle = awaySince.isEmpty() && inMaintenance.isEmpty() && pendingCommands.isEmpty();
+        if (transitionCount != presence.transitionCount()
+                || membershipChangeCount != presence.membershipChangeCount()) {
+            transitionCount = presence.transitionCount();
+            membershipChangeCount = presence.membershipChangeCount();
+            watchAway();
+        }
+        if (!inMaintenance.isEmpty()
+                || !context.state.failureDecisions().maintenances().isEmpty()) {
+            watchMaintenance();
+        }
+        boolean idle =
+                (awaySince.isEmpty() || !context.isLeader()) && inMaintenance.isEmpty() && pendingCommands.isEmpty();
         nextNanos = context.now.nanos() + (idle ? IDLE_INTERVAL_NANOS : ACTIVE_INTERVAL_NANOS);
         if (!context.isLeader() || !context.raft.quorum()) {
             return;

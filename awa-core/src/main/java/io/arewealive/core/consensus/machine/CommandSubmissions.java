@@ -101,6 +101,10 @@ final class CommandSubmissions {
         return replies.outcomeOf(id);
     }
 
+    boolean hasPending() {
+        return !pending.isEmpty();
+    }
+
     boolean isPending(CommandId id) {
         return pending.containsKey(id);
     }

@@ -31,6 +31,10 @@ final class DatabaseUpdates {
 
     private static final int ALL = Integer.MAX_VALUE;
     private static final long BATCH_DELAY_NANOS = Duration.ofMillis(100).toNanos();
+
+    /** In a large cluster, each step of a rolling update would otherwise cost every node several transactions. */
+    private static final long LARGE_CLUSTER_DELAY_NANOS = Duration.ofSeconds(10).toNanos();
+
     private static final long RETRY_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long CATCH_UP_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
     /** Exceeds the duration of any request to a working database, even the verification of a large one. */
@@ -178,7 +182,8 @@ final class DatabaseUpdates {
     private boolean isBatchDue() {
         if (!collecting) {
             collecting = true;
-            batchDueNanos = context.now.nanos() + BATCH_DELAY_NANOS;
+            batchDueNanos =
+                    context.now.nanos() + (context.isLargeCluster ? LARGE_CLUSTER_DELAY_NANOS : BATCH_DELAY_NANOS);
         }
         return context.leaving || batchDueNanos - context.now.nanos() <= 0;
     }

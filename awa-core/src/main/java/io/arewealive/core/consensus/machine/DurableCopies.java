@@ -30,11 +30,7 @@ final class DurableCopies {
     int count(long index) {
         Membership membership = context.raft.membership();
         if (context.isLeader()) {
-            int copies = 1;
-            for (Map.Entry<NodeId, Long> each : context.raft.matched().entrySet()) {
-                copies += each.getValue() >= index && !each.getKey().equals(context.self()) ? 1 : 0;
-            }
-            return copies;
+            return 1 + (int) context.raft.countCopies(index, context.self());
         }
         boolean isOnlyVoter = membership.voters().equals(Set.of(context.self())) && !membership.isJoint();
         int majority =
@@ -50,17 +46,19 @@ final class DurableCopies {
     /** An entry was not confirmed in time. Replies no longer wait for the observers that lack it until they have it. */
     void timedOut(long index) {
         for (NodeId node : context.liveness.in(NodeState.ONLINE)) {
-            if (context.raft.matched().getOrDefault(node, index) < index) {
+            if (context.raft.position(node).orElse(index) < index) {
                 slowObservers.merge(node, index, Math::max);
             }
         }
     }
 
     private boolean isCopyExpected() {
-        Map<NodeId, Long> matched = context.raft.matched();
-        slowObservers.entrySet().removeIf(each -> matched.getOrDefault(each.getKey(), 0L) >= each.getValue());
+
+        slowObservers
+                .entrySet()
+                .removeIf(each -> context.raft.position(each.getKey()).orElse(0) >= each.getValue());
         return context.liveness.in(NodeState.ONLINE).stream()
-                .anyMatch(node -> matched.containsKey(node) && !slowObservers.containsKey(node));
+                .anyMatch(node -> context.raft.position(node).isPresent() && !slowObservers.containsKey(node));
     }
 
     private static int majority(Set<NodeId> voters) {

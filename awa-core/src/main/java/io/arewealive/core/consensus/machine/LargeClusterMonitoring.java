@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.NodeConditions;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.node.NodeId;
@@ -18,6 +19,12 @@ final class LargeClusterMonitoring {
     /** The interval at which the selection is repeated although nothing has changed, so that whatever has expired is removed. */
     private static final long UPDATE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /** The same interval at rest, when nothing is expected to expire. Each selection visits all nodes. */
+    private static final long RESTING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** How long after a change this node is not at rest. It exceeds the time for which losses and former states are remembered. */
+    private static final long SETTLING_NANOS = Duration.ofSeconds(15).toNanos();
+
     private final MachineContext context;
     private final NodePresence presence;
     private final LeaderDuties duties;
@@ -27,16 +34,23 @@ final class LargeClusterMonitoring {
     private final FactsDirectory factsDirectory;
     private final LeaderReports reports;
     private final ObservationRelay relay;
+    private final PullTree pullTree;
     private Optional<Basis> basis = Optional.empty();
 
     private long nextUpdateNanos;
+    private long unsettledUntilNanos;
 
     /** Whether the table or the view has more than six nodes. Otherwise nothing here is needed. */
     private boolean isActive;
 
     /** What the selection depends on, in a form that is cheap to compare in every step. */
     private record Basis(
-            long presenceChanges, long decisions, Membership voters, boolean isLeader, boolean hasQuorum) {}
+            long presenceChanges,
+            long decisions,
+            Membership voters,
+            Optional<NodeId> lastLeader,
+            boolean isLeader,
+            boolean hasQuorum) {}
 
     LargeClusterMonitoring(
             MachineContext context,
@@ -53,6 +67,7 @@ final class LargeClusterMonitoring {
         this.factsDirectory = new FactsDirectory(context, statusPolling);
         this.reports = new LeaderReports(context, statusPolling, factsDirectory);
         this.relay = new ObservationRelay(context, neighbours, distantNodes);
+        this.pullTree = new PullTree(context);
         presence.onObservation(transition -> {
             if (isActive) {
                 neighbours.observed(transition);
@@ -83,6 +98,9 @@ final class LargeClusterMonitoring {
             factsDirectory.updated(update);
         } else if (message instanceof MonitoringMessage.Relay relayed) {
             relay.received(from, relayed);
+        } else if (message instanceof MonitoringMessage.UpstreamLost lost
+                && context.preferredUpstreams.contains(lost.upstream())) {
+            context.raft(new RaftInput.UpstreamLost(lost.upstream()));
         }
     }
 
@@ -114,9 +132,11 @@ final class LargeClusterMonitoring {
         if (!isActive && !wasActive) {
             return;
         }
-        if (isActive != wasActive
-                || context.now.nanos() - nextUpdateNanos >= 0
-                || !basis.equals(Optional.of(currentBasis()))) {
+        boolean hasChanged = isActive != wasActive || !basis.equals(Optional.of(currentBasis()));
+        if (hasChanged) {
+            unsettledUntilNanos = context.now.nanos() + SETTLING_NANOS;
+        }
+        if (hasChanged || context.now.nanos() - nextUpdateNanos >= 0) {
             update();
         }
         reports.tick();
@@ -139,8 +159,13 @@ final class LargeClusterMonitoring {
         }
         presence.reportChanges();
         reports.update();
+        pullTree.update();
         basis = Optional.of(currentBasis());
-        nextUpdateNanos = context.now.nanos() + UPDATE_INTERVAL_NANOS;
+        boolean isAtRest = context.now.nanos() - unsettledUntilNanos > 0
+                && hasQuorum
+                && examined.isEmpty()
+                && neighbours.isAtRest();
+        nextUpdateNanos = context.now.nanos() + (isAtRest ? RESTING_INTERVAL_NANOS : UPDATE_INTERVAL_NANOS);
     }
 
     private boolean hasQuorum() {
@@ -152,6 +177,7 @@ final class LargeClusterMonitoring {
                 presence.transitionCount() + presence.membershipChangeCount(),
                 context.state.failureDecisions().alarms().changeCount(),
                 context.raft.membership(),
+                context.leaderContact.map(MachineContext.LeaderContact::leader),
                 context.isLeader(),
                 hasQuorum());
     }

@@ -308,7 +308,7 @@ final class LeaderDuties {
     }
 
     private long matched(NodeId id) {
-        return context.raft.matched().getOrDefault(id, 0L);
+        return context.raft.position(id).orElse(0);
     }
 
     /**

@@ -76,6 +76,10 @@ final class LinearReads {
         retryAtNanos = context.now.nanos();
     }
 
+    boolean hasPending() {
+        return size > 0;
+    }
+
     /** Handles a request from a node that considers this node the leader. */
     void asked(NodeId from, long question) {
         if (!context.isLeader() || remoteReads.size() >= MAX_PENDING) {

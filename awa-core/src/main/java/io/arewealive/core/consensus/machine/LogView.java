@@ -10,6 +10,8 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -23,6 +25,19 @@ final class LogView {
     }
 
     NodeSnapshot.LogSummary build() {
+        return summary(
+                context.state.table().view().nodes().stream().map(this::member).toList());
+    }
+
+    /** Builds the summary with the members of an earlier one for the same table, except those at the given positions. */
+    NodeSnapshot.LogSummary update(NodeSnapshot.LogSummary earlier, List<Integer> rows) {
+        List<Node> nodes = context.state.table().view().nodes();
+        List<LogMember> members = new ArrayList<>(earlier.status().members());
+        rows.forEach(row -> members.set(row, member(nodes.get(row))));
+        return summary(members);
+    }
+
+    private NodeSnapshot.LogSummary summary(List<LogMember> members) {
         var raft = context.raft;
         var status = new LogStatus(
                 context.nameOf(context.self()),
@@ -35,7 +50,7 @@ final class LogView {
                 raft.firstIndex(),
                 raft.lastIndex(),
                 raft.membership().isJoint(),
-                context.state.table().view().nodes().stream().map(this::member).toList(),
+                members,
                 LogDisk.UNKNOWN);
         return new NodeSnapshot.LogSummary(
                 status, context.tuning.votersMax(), context.tuning.raft().promoteWithin());
@@ -63,9 +78,9 @@ final class LogView {
     }
 
     private OptionalLong match(NodeId id) {
-        Long counted = context.raft.matched().get(id);
-        if (context.isLeader() && counted != null && counted > 0) {
-            return OptionalLong.of(counted);
+        OptionalLong counted = context.raft.position(id);
+        if (context.isLeader() && counted.orElse(0) > 0) {
+            return counted;
         }
         if (id.equals(context.self())) {
             return OptionalLong.of(context.raft.applied());

@@ -83,6 +83,9 @@ final class MachineContext {
     /** The nodes that receive heartbeats if the cluster is large. */
     List<NodeId> selectedReceivers = List.of();
 
+    /** The nodes that the {@link PullTree} assigns to this one. */
+    List<NodeId> preferredUpstreams = List.of();
+
     /** The last leader whose log this node has followed, and when that leader was last heard, by the wall clock. */
     Optional<LeaderContact> leaderContact = Optional.empty();
 

@@ -52,6 +52,13 @@ final class Neighbours {
         return ring.stream().filter(context.liveness::isOnline).toList();
     }
 
+    /** Returns whether this node agrees with the log, and sends heartbeats only to nodes that it monitors. */
+    boolean isAtRest() {
+        return disputed.isEmpty()
+                && lostNanos.isEmpty()
+                && context.liveness.monitoredNodes().containsAll(context.selectedReceivers);
+    }
+
     /** Records a ping. Returns whether its sender does not receive heartbeats yet. */
     boolean pinged(NodeId from) {
         if (context.liveness.peer(from).isEmpty()) {

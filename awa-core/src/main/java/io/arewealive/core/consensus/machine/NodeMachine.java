@@ -13,7 +13,6 @@ import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
-import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.node.NodeId;
@@ -35,11 +34,6 @@ import java.util.random.RandomGenerator;
 public final class NodeMachine {
 
     private static final UUID NO_CLUSTER = new UUID(0, 0);
-    /** The publication interval while only continuously changing values change. */
-    private static final long PUBLISH_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
-    /** The maximum age of a published snapshot while nothing changes: readers must see that this node is still running. */
-    private static final long MAX_SNAPSHOT_AGE_NANOS = Duration.ofSeconds(1).toNanos();
-
     private static final long MAX_SLACK_NANOS = Duration.ofMillis(200).toNanos();
 
     private final MachineContext context;
@@ -61,7 +55,7 @@ public final class NodeMachine {
     private final DatabaseUpdates databaseUpdates;
     private final StatusProblems problems;
     private final StatusBuilder statusBuilder;
-    private final LogView logView;
+    private final SnapshotPublisher publisher;
     private final NodePresence presence;
     private final LargeClusterMonitoring largeCluster;
     private final AlertTimers alertTimers;
@@ -71,7 +65,7 @@ public final class NodeMachine {
     private final LeaseExpiry leaseExpiry;
     private final LogNotices logNotices;
     private final Epochs epochs;
-    private long publishedNanos;
+
     private long reportedIndex;
 
     /**
@@ -82,7 +76,8 @@ public final class NodeMachine {
     public NodeMachine(
             NodeSetup setup, Optional<UUID> clusterId, RecoveredState recovered, RandomGenerator random, Now now) {
         this.random = random;
-        this.raft = new RaftMachine(setup.self().id(), setup.tuning().raft(), recovered, random, now.nanos());
+        this.raft = new RaftMachine(
+                setup.self().id(), setup.tuning().raft(), recovered, PullTree::isRoutine, random, now.nanos());
         var state = new ClusterState(clusterId.orElse(NO_CLUSTER));
         this.context = new MachineContext(
                 setup, state, raft.view(), new FailureDetector(setup.tuning().liveness()), now);
@@ -112,7 +107,7 @@ public final class NodeMachine {
         this.problems =
                 new StatusProblems(context, quorum, joinStatus, refusals, databaseUpdates, epochs, twoNodeQuorum);
         this.statusBuilder = new StatusBuilder(context, quorum, problems);
-        this.logView = new LogView(context);
+        this.publisher = new SnapshotPublisher(context, statusBuilder);
         this.presence = new NodePresence(context, statusPolling, duties);
         this.largeCluster = new LargeClusterMonitoring(context, statusPolling, presence, duties, confirmation);
         this.alertTimers = new AlertTimers(context, submissions, duties, presence);
@@ -128,7 +123,7 @@ public final class NodeMachine {
         this.discovery =
                 setup.arrival().discovery().map(given -> new DatabaseDiscovery(context, given, replication, random));
         this.logNotices = new LogNotices(context, quorum);
-        this.publishedNanos = now.nanos() - MAX_SNAPSHOT_AGE_NANOS;
+
         context.tableChanged();
     }
 
@@ -181,6 +176,9 @@ public final class NodeMachine {
         submissions.tick();
         linearReads.tick();
         statusPolling.tick();
+        if (!context.preferredUpstreams.isEmpty() && (submissions.hasPending() || linearReads.hasPending())) {
+            context.raft(new RaftInput.EntriesAwaited());
+        }
         stepRaft();
         presence.updateCaughtUp();
         discovery.ifPresent(DatabaseDiscovery::tick);
@@ -195,7 +193,7 @@ public final class NodeMachine {
         presence.sendHeartbeats();
         replication.snapshot();
         databaseUpdates.tick();
-        publish();
+        publisher.tick();
         return context.takeEffects();
     }
 
@@ -257,14 +255,13 @@ public final class NodeMachine {
 
     /** Returns whether deferrable inputs need not wake this node: all present nodes are known to be healthy, and Raft waits for none. */
     public boolean canDeferInputs() {
-        return context.caughtUp && !raft.awaitsReplies() && presence.areAllHealthy();
+        return context.caughtUp && !raft.awaitsMessages() && presence.areAllHealthy();
     }
 
     private long deferrableDeadlineNanos() {
         long deadline =
                 Math.min(duties.deadlineNanos(), Math.min(alertTimers.deadlineNanos(), statusPolling.nextProbeNanos()));
-        return Math.min(
-                deadline, publishedNanos + (context.isChanged() ? PUBLISH_INTERVAL_NANOS : MAX_SNAPSHOT_AGE_NANOS));
+        return Math.min(deadline, publisher.deadlineNanos());
     }
 
     /** Applies a call to the bootstrap protocol while this node is in no cluster. */
@@ -440,8 +437,7 @@ public final class NodeMachine {
     }
 
     private void resetForEpoch() {
-        raft = new RaftMachine(
-                context.self(), context.tuning.raft(), RecoveredState.empty(), random, context.now.nanos());
+        raft = newRaft(RecoveredState.empty());
         replication.resetForEpoch(raft);
         submissions.startOver();
         linearReads.resetForEpoch();
@@ -535,8 +531,14 @@ public final class NodeMachine {
         context.changedNow();
     }
 
+    private RaftMachine newRaft(RecoveredState recovered) {
+        context.preferredUpstreams = List.of();
+        return new RaftMachine(
+                context.self(), context.tuning.raft(), recovered, PullTree::isRoutine, random, context.now.nanos());
+    }
+
     private void restart(RecoveredState recovered) {
-        raft = new RaftMachine(context.self(), context.tuning.raft(), recovered, random, context.now.nanos());
+        raft = newRaft(recovered);
         context.raft = raft.view();
         replication.begin(raft, recovered);
         replication.updateCandidacy();
@@ -579,29 +581,5 @@ public final class NodeMachine {
             var status = statusBuilder.build();
             finished.forEach(token -> context.emit(new Effect.StatusDone(token, status)));
         }
-    }
-
-    private void publish() {
-        long age = context.now.nanos() - publishedNanos;
-        boolean due = context.isChangedNow()
-                || age >= (context.isChanged() ? PUBLISH_INTERVAL_NANOS : MAX_SNAPSHOT_AGE_NANOS);
-        if (!due) {
-            return;
-        }
-        publishedNanos = context.now.nanos();
-        context.published();
-        boolean joined =
-                context.isSynced() && context.state.table().find(context.self()).isPresent();
-        context.emitFirst(new Effect.Publish(new NodeSnapshot(
-                statusBuilder.build(),
-                context.state.table().view(),
-                context.state.replicatedSettings().values(),
-                joined,
-                context.refusal,
-                context.state.events().lastNumber(),
-                context.localEvents.last(),
-                new NodeSnapshot.Keys(
-                        context.state.kv(), context.state.replicatedSettings().kvMaxBytes(), context.freshness),
-                logView.build())));
     }
 }

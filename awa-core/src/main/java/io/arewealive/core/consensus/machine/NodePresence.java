@@ -163,7 +163,7 @@ final class NodePresence {
 
     /**
      * Handles a closed connection. This is only a hint: Raft is notified immediately, and the node is probed to find out whether its process has
-     * ended. A distant node is left to its neighbours and the leader, unless it is a voter, from which this node may pull.
+     * ended. A distant node is left to its neighbours and the leader, unless this node may pull from it.
      */
     void connectionClosed(NodeId node) {
         if (departedNodes.connectionClosed(node)) {
@@ -171,6 +171,7 @@ final class NodePresence {
         }
         boolean matters = context.liveness.isMonitored(node)
                 || context.isLeader()
+                || context.preferredUpstreams.contains(node)
                 || context.raft.membership().isVoter(node);
         if (matters && context.liveness.closed(node, context.now)) {
             suspect(node);

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  */
 final class ObservationRelay {
     /** The stamp of a state that a node knew before it lost the quorum. Only nodes that know nothing take it over. */
-    private static final long FORMER = 0;
+    static final long FORMER = 0;
 
     /** Observations that arrive within this time are passed on together. */
     private static final long BATCH_NANOS = Duration.ofMillis(10).toNanos();

@@ -270,10 +270,10 @@ final class Replication {
             context.tableChanged();
         }
         ownRowUpdates.applied(applied);
-        if (applied.events().isEmpty()) {
-            context.changed(); // publishes the new log position within the normal interval
-        } else {
+        if (!applied.events().isEmpty()) {
             context.changedNow();
+        } else if (applied.leases().isEmpty() || !applied.changes().isEmpty()) {
+            context.changed(); // a mere renewal is not worth an earlier snapshot
         }
     }
 

@@ -78,7 +78,7 @@ final class StaleVoters {
     /** Returns the progress of a node as reported to this one. A leader also counts acknowledged entries. */
     NodeProgress received(NodeId node) {
         NodeProgress said = received.getOrDefault(node, NodeProgress.NONE);
-        long acknowledged = context.raft.matched().getOrDefault(node, 0L);
+        long acknowledged = context.raft.position(node).orElse(0);
         return said.merge(new NodeProgress(0, Math.min(acknowledged, context.raft.applied())));
     }
 

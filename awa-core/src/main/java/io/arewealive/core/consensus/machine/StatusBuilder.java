@@ -28,6 +28,7 @@ final class StatusBuilder {
     private final Quorum quorum;
     private final StatusProblems problems;
     private final long startedMillis;
+    private long highestReportedVersion;
 
     StatusBuilder(MachineContext context, Quorum quorum, StatusProblems problems) {
         this.context = context;
@@ -37,13 +38,30 @@ final class StatusBuilder {
     }
 
     ClusterStatus build() {
+        highestReportedVersion = context.facts.values().stream()
+                .mapToLong(NodeFacts::version)
+                .max()
+                .orElse(0);
+        List<NodeStatus> nodes =
+                context.state.table().view().nodes().stream().map(this::row).toList();
+        return status(nodes, problems.find(nodes));
+    }
+
+    /** Builds the status with the rows of an earlier one for the same table, except those at the given positions. Only these can have problems. */
+    ClusterStatus update(ClusterStatus earlier, List<Integer> rows) {
+        List<Node> table = context.state.table().view().nodes();
+        List<NodeStatus> nodes = new ArrayList<>(earlier.nodes());
+        rows.forEach(row -> nodes.set(row, row(table.get(row))));
+        return status(nodes, problems.find(rows.stream().map(nodes::get).toList()));
+    }
+
+    private NodeStatus row(Node node) {
+        long highest = Math.max(highestReportedVersion, context.state.table().version());
+        return node.id().equals(context.self()) ? ownStatus(node, highest) : statusOf(node, highest);
+    }
+
+    private ClusterStatus status(List<NodeStatus> nodes, List<Problem> found) {
         var table = context.state.table().view();
-        long highest = highestVersion();
-        List<NodeStatus> nodes = new ArrayList<>(table.nodes().size());
-        for (Node node : table.nodes()) {
-            nodes.add(node.id().equals(context.self()) ? ownStatus(node, highest) : statusOf(node, highest));
-        }
-        List<Problem> found = problems.find(nodes);
         return new ClusterStatus(
                 context.setup.cluster(),
                 Instant.ofEpochMilli(context.now.wallMillis()),
@@ -67,12 +85,6 @@ final class StatusBuilder {
                 context.setup.security(),
                 nodes,
                 found);
-    }
-
-    private long highestVersion() {
-        return context.facts.values().stream()
-                .mapToLong(NodeFacts::version)
-                .reduce(context.state.table().version(), Math::max);
     }
 
     private NodeStatus ownStatus(Node node, long highest) {
@@ -151,7 +163,9 @@ final class StatusBuilder {
         return Optional.ofNullable(context.relayedObservations.get(id))
                 .map(relayed -> new Source(
                         relayed.observer(),
-                        Optional.of(relayed.stamp()).filter(stamp -> stamp > 0).map(Instant::ofEpochMilli)))
+                        Optional.of(relayed.stamp())
+                                .filter(stamp -> stamp != ObservationRelay.FORMER)
+                                .map(Instant::ofEpochMilli)))
                 .or(() -> context.leaderContact.map(contact ->
                         new Source(contact.leader(), Optional.of(Instant.ofEpochMilli(contact.wallMillis())))));
     }

@@ -168,9 +168,7 @@ final class StatusProblems {
         if (!context.inCluster) {
             return;
         }
-        boolean othersKnown = !context.setup.join().isEmpty()
-                || context.liveness.peers().stream().anyMatch(this::isExpected);
-        if (context.view.size() <= 1 && othersKnown && !early) {
+        if (!early && isAlone()) {
             found.add(ownMismatch()
                     .orElseGet(() -> new Problem(
                             Severity.WARNING,
@@ -205,6 +203,13 @@ final class StatusProblems {
         } else if (!early) {
             redundancyReport.hint().ifPresent(found::add);
         }
+    }
+
+    private boolean isAlone() {
+        return context.view.size() <= 1
+                && context.liveness.in(NodeState.ONLINE).isEmpty()
+                && (!context.setup.join().isEmpty()
+                        || context.liveness.peers().stream().anyMatch(this::isExpected));
     }
 
     /** Returns a problem if this node is isolated and its own keys or cluster name are probably wrong. */

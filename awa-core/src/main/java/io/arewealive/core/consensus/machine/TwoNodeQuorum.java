@@ -322,7 +322,7 @@ final class TwoNodeQuorum {
     }
 
     private boolean isNearlyCaughtUp(NodeId other) {
-        long matched = context.raft.matched().getOrDefault(other, 0L);
+        long matched = context.raft.position(other).orElse(0);
         return matched > 0
                 && context.raft.lastIndex() - matched <= context.tuning.raft().promoteWithin();
     }
@@ -332,7 +332,7 @@ final class TwoNodeQuorum {
         return context.isLeader()
                 && jointTerm == context.raft.term()
                 && !context.raft.membership().isJoint()
-                && context.raft.matched().getOrDefault(other, 0L) >= jointFromIndex;
+                && context.raft.position(other).orElse(0) >= jointFromIndex;
     }
 
     private boolean isAvailable(NodeId other) {

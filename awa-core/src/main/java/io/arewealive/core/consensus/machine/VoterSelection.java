@@ -166,7 +166,7 @@ final class VoterSelection {
     private List<NodeId> findCandidates(Set<NodeId> now, Set<NodeId> leaving, int lagAllowed) {
         List<NodeId> candidates = new ArrayList<>();
         for (Node node : context.state.table().view().nodes()) {
-            long position = context.raft.matched().getOrDefault(node.id(), 0L);
+            long position = context.raft.position(node.id()).orElse(0);
             boolean caughtUp = node.id().equals(context.self())
                     || (position > 0 && context.raft.lastIndex() - position <= lagAllowed);
             if (!now.contains(node.id())

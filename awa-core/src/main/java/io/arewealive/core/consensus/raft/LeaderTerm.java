@@ -138,8 +138,10 @@ final class LeaderTerm {
                     .values()
                     .removeIf(node -> node.knowsCommitted(replica.log.membershipIndex())
                             || replica.now - node.lastResponseNanos() > 2 * replica.timingNanos.electionMax());
-            observers.forgetBefore(
-                    replica.now - 2 * replica.timingNanos.pullTimeout() - replica.timingNanos.electionMax());
+            observers.forgetBefore(replica.now
+                    - 2
+                            * replica.timingNanos.positionInterval(
+                                    !replica.membership().needsObserverCopies()));
         }
     }
 
@@ -189,11 +191,15 @@ final class LeaderTerm {
         mostCaughtUp().ifPresent(this::requestCampaign);
     }
 
-    Map<NodeId, Long> positions() {
+    Map<NodeId, Long> observerPositions() {
+        return observers.positions();
+    }
+
+    Map<NodeId, Long> voterPositions() {
         Map<NodeId, Long> positions = new HashMap<>();
         followers.forEach((node, follower) -> positions.put(node, follower.matched()));
         positions.put(replica.self, replica.journal.durable());
-        observers.copyTo(positions);
+
         return positions;
     }
 

@@ -30,6 +30,11 @@ public record Membership(SortedSet<NodeId> voters, SortedSet<NodeId> outgoing) {
         return new Membership(new TreeSet<>(voters), new TreeSet<>());
     }
 
+    /** Returns whether there are so few voters that a write may wait for the disk of an observer. */
+    public boolean needsObserverCopies() {
+        return voters.size() < 3;
+    }
+
     /** Returns whether the voters are changing. */
     public boolean isJoint() {
         return !outgoing.isEmpty();

@@ -1,9 +1,12 @@
 package io.arewealive.core.consensus.raft;
 
 import io.arewealive.node.NodeId;
-import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** The log positions that observers have reported to the leader. They never count for a majority. */
 final class ObserverProgress {
@@ -12,11 +15,18 @@ final class ObserverProgress {
 
     private record Reported(long durable, long when) {}
 
-    private final Map<NodeId, Reported> reported = new HashMap<>();
+    /** The oldest report is the first. */
+    private final Map<NodeId, Reported> reported = new LinkedHashMap<>();
+
+    private Optional<Map<NodeId, Long>> positions = Optional.empty();
 
     void reported(NodeId node, long durable, long now) {
-        if (reported.size() < MAX_OBSERVERS || reported.containsKey(node)) {
+        Reported before = reported.remove(node);
+        if (reported.size() < MAX_OBSERVERS) {
             reported.put(node, new Reported(durable, now));
+        }
+        if (before == null || before.durable() != durable) {
+            positions = Optional.empty();
         }
     }
 
@@ -27,14 +37,25 @@ final class ObserverProgress {
 
     /** Removes the positions reported before this time. */
     void forgetBefore(long when) {
-        reported.values().removeIf(each -> each.when() < when);
+        for (Iterator<Reported> each = reported.values().iterator();
+                each.hasNext() && each.next().when() < when; ) {
+            each.remove();
+            positions = Optional.empty();
+        }
     }
 
     void forget(NodeId node) {
         reported.remove(node);
+        positions = Optional.empty();
     }
 
-    void copyTo(Map<NodeId, Long> positions) {
-        reported.forEach((node, each) -> positions.putIfAbsent(node, each.durable()));
+    /** Returns all positions as an immutable map, which is the same until one of them changes. */
+    Map<NodeId, Long> positions() {
+        if (positions.isEmpty()) {
+            positions = Optional.of(reported.entrySet().stream()
+                    .collect(Collectors.toUnmodifiableMap(
+                            Map.Entry::getKey, each -> each.getValue().durable())));
+        }
+        return positions.get();
     }
 }

@@ -1,64 +1,152 @@
 package io.arewealive.core.consensus.raft;
 
+import io.arewealive.core.consensus.raft.RaftMessage.Pull;
 import io.arewealive.node.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Replies to nodes that pull committed entries: immediately if there are new ones, otherwise when an entry is committed, the leader changes or
- * {@code pullWait} has passed. Only committed entries are sent, so every node, including observers, can serve them.
+ * the pull has waited long enough. Only committed entries are sent, so every node, including observers, can serve them.
+ *
+ * <p>An idle pull does not receive routine entries until enough of them have accumulated or another entry follows. Its reply mainly says that
+ * there still is a leader. An observer passes that on as soon as it learns it, so that the age of the information does not grow with each hop.
  */
 final class PullServer {
 
+    /** The number of routine entries from which idle pulls receive them. It is well below the lag that a new voter may have. */
+    static final int MAX_WITHHELD = 32;
+
     private static final int MAX_WAITING = 4096;
 
-    private record Waiting(RaftMessage.Pull pull, long until) {}
+    private record Waiting(Pull pull, long since) {}
 
     /** The information about the leader that pulling nodes receive. */
     private record LeaderInfo(long term, boolean leader) {}
 
     private final Replica replica;
-    private final Map<NodeId, Waiting> waiting = new LinkedHashMap<>();
+    private final Predicate<Entry> isRoutine;
+    private final Map<NodeId, Waiting> eager = new LinkedHashMap<>();
+    private final Map<NodeId, Waiting> idle = new LinkedHashMap<>();
     private long repliedCommit;
     private LeaderInfo repliedLeader = new LeaderInfo(0, false);
+    private long repliedLeaderContact;
 
-    PullServer(Replica replica) {
+    /** Idle pulls receive entries only if they are behind this index. */
+    private long released;
+
+    private long releasedAt;
+    private long examined;
+    private long eagerUntil;
+    private long idleUntil;
+
+    PullServer(Replica replica, Predicate<Entry> isRoutine) {
         this.replica = replica;
+        this.isRoutine = isRoutine;
+        repliedLeaderContact = replica.now;
+        releasedAt = replica.now;
+        eagerUntil = replica.now;
+        idleUntil = replica.now;
     }
 
-    /** Returns when the next waiting request times out. All requests wait equally long, so the first in order is the first to time out. */
+    /** Returns when the next waiting request times out. */
     long deadline() {
+        return Math.min(
+                firstAfter(eager, replica.timingNanos.pullWait()), firstAfter(idle, replica.timingNanos.idleWaitMax()));
+    }
+
+    private static long firstAfter(Map<NodeId, Waiting> waiting, long nanos) {
         return waiting.isEmpty()
                 ? TimingNanos.NEVER
-                : waiting.values().iterator().next().until();
+                : waiting.values().iterator().next().since() + nanos;
     }
 
-    void pull(NodeId from, RaftMessage.Pull pull, long leaderAge) {
-        waiting.remove(from);
-        boolean isNews = pull.position() < replica.commit();
+    /** Returns whether another node needs all entries without delay. */
+    boolean hasEagerClients() {
+        return replica.now < eagerUntil;
+    }
+
+    /** Returns whether the next idle pull may be behind already, so that it must not wait in the mailbox. */
+    boolean expectsLaggingPulls() {
+        return replica.now < idleUntil && replica.now - releasedAt < replica.timingNanos.idleWaitMin();
+    }
+
+    void pull(NodeId from, Pull pull, long leaderAge) {
+        eager.remove(from);
+        idle.remove(from);
+        if (pull.mode() == Pull.Mode.EAGER) {
+            eagerUntil = replica.now + replica.timingNanos.pullTimeout();
+        } else {
+            idleUntil = replica.now + replica.timingNanos.idleTimeout();
+            release();
+        }
         boolean lost = leaderAge < 0 || leaderAge > replica.timingNanos.electionMax();
-        if (isNews || lost || waiting.size() >= MAX_WAITING) {
+        if (hasNews(pull) || lost || pull.mode() == Pull.Mode.PROBE || eager.size() + idle.size() >= MAX_WAITING) {
             reply(from, pull, leaderAge);
         } else {
-            waiting.put(from, new Waiting(pull, replica.now + replica.timingNanos.pullWait()));
+            (pull.mode() == Pull.Mode.EAGER ? eager : idle).put(from, new Waiting(pull, replica.now));
+        }
+    }
+
+    private boolean hasNews(Pull pull) {
+        return pull.position() < (pull.mode() == Pull.Mode.EAGER ? replica.commit() : released);
+    }
+
+    /** Releases the committed entries for idle pulls, unless they are few and all routine. */
+    private void release() {
+        long commit = replica.commit();
+        boolean isDue = commit - released >= MAX_WITHHELD || examined < replica.log.baseIndex();
+        if (!isDue && examined < commit) {
+            isDue = !replica.log.slice(examined + 1, commit, Integer.MAX_VALUE).stream()
+                    .allMatch(isRoutine);
+        }
+        examined = commit;
+        if (isDue) {
+            released = commit;
+            releasedAt = replica.now;
         }
     }
 
     /** Replies to the requests for which there is new information, and to those that have waited long enough. */
     void reply(long leaderAge) {
         LeaderInfo leaderInfo = new LeaderInfo(replica.term(), replica.leader.isPresent());
-        boolean isNews = replica.commit() > repliedCommit || !leaderInfo.equals(repliedLeader);
-        if (!isNews && replica.now < deadline()) {
-            return;
-        }
         boolean leaderChanged = !leaderInfo.equals(repliedLeader);
+        boolean hasCommitted = replica.commit() > repliedCommit;
         repliedCommit = replica.commit();
         repliedLeader = leaderInfo;
+        if (hasCommitted && replica.now < idleUntil) {
+            release();
+        }
+        reply(eager, leaderChanged ? 0 : replica.timingNanos.pullWait(), hasCommitted, leaderAge);
+        reply(idle, leaderChanged ? 0 : idleWait(leaderAge), hasCommitted, leaderAge);
+    }
+
+    /**
+     * Returns after how long idle pulls are answered in this step. Contact with the leader counts as new only if it is a heartbeat interval
+     * later than the previous one: observers that pull from each other would otherwise mistake the transit time for progress.
+     */
+    private long idleWait(long leaderAge) {
+        if (replica.role != RaftRole.OBSERVER) {
+            return replica.timingNanos.idleWaitMin();
+        }
+        long contact = replica.now - leaderAge;
+        if (leaderAge < 0 || contact - repliedLeaderContact < replica.timingNanos.heartbeat()) {
+            return replica.timingNanos.idleWaitMax();
+        }
+        repliedLeaderContact = contact;
+        return 0;
+    }
+
+    private void reply(Map<NodeId, Waiting> waiting, long waitNanos, boolean hasCommitted, long leaderAge) {
+        if (!hasCommitted && replica.now < firstAfter(waiting, waitNanos)) {
+            return;
+        }
         List<NodeId> answered = new ArrayList<>();
         waiting.forEach((node, each) -> {
-            if (leaderChanged || each.pull().position() < replica.commit() || replica.now >= each.until()) {
+            if (hasNews(each.pull()) || replica.now - each.since() >= waitNanos) {
                 answered.add(node);
                 reply(node, each.pull(), leaderAge);
             }
@@ -66,13 +154,13 @@ final class PullServer {
         answered.forEach(waiting::remove);
     }
 
-    private void reply(NodeId to, RaftMessage.Pull pull, long leaderAge) {
+    private void reply(NodeId to, Pull pull, long leaderAge) {
         EntryLog log = replica.log;
         if (pull.position() < log.baseIndex()) {
             if (!replica.isInstalling()) {
                 sendSnapshot(to, pull, log.snapshot());
             }
-        } else if (pull.position() < replica.commit()) {
+        } else if (hasNews(pull)) {
             List<Entry> entries = log.slice(pull.position() + 1, replica.commit(), replica.timing.maxBatchBytes());
             send(to, pull, leaderAge, pull.position(), log.termAt(pull.position()), entries);
         } else {
@@ -80,8 +168,7 @@ final class PullServer {
         }
     }
 
-    private void send(
-            NodeId to, RaftMessage.Pull pull, long leaderAge, long prevIndex, long prevTerm, List<Entry> entries) {
+    private void send(NodeId to, Pull pull, long leaderAge, long prevIndex, long prevTerm, List<Entry> entries) {
         replica.out.send(
                 to,
                 new RaftMessage.PullReply(
@@ -95,7 +182,7 @@ final class PullServer {
                         entries));
     }
 
-    private void sendSnapshot(NodeId to, RaftMessage.Pull pull, SnapshotMeta newest) {
+    private void sendSnapshot(NodeId to, Pull pull, SnapshotMeta newest) {
         long offset = pull.snapshotIndex() == newest.index() ? pull.snapshotOffset() : 0;
         replica.out.sendChunk(
                 new RaftEffect.SendSnapshotChunk(to, replica.term(), newest, offset, replica.timing.maxBatchBytes()));

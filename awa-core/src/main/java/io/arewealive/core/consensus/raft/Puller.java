@@ -1,88 +1,114 @@
 package io.arewealive.core.consensus.raft;
 
+import io.arewealive.core.consensus.raft.RaftMessage.Pull;
 import io.arewealive.node.NodeId;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a node up to date to which no leader sends entries. It sends one long poll at a time to a random reachable voter, or to any reachable
- * node if no voter replies. The next poll follows when the received entries are on disk, and so also reports that position. An upstream node that is
- * late, lost or has not heard from a leader recently is replaced.
+ * Keeps a node up to date to which no leader sends entries. It sends one long poll at a time to the node of its {@link UpstreamChoice}. The
+ * next poll follows when the received entries are on disk, and so also reports that position. An upstream node that is late, lost or has not
+ * heard from a leader recently is replaced.
+ *
+ * <p>Polls to a preferred node are idle, unless this node waits for an entry or serves a node that does.
  *
  * <p>A voter also pulls while it finds no leader: a voter that was removed in its absence learns of that in this way.
  */
 final class Puller {
-    private static final int SELF_SUFFICIENT_VOTERS = 3;
+
+    /** How often a preferred node without a leader is asked again, which covers an election. Otherwise all observers would turn to the voters. */
+    private static final int ELECTION_POLLS = 8;
 
     private final Replica replica;
     private final SnapshotReceiver snapshots;
-    private List<NodeId> reachable = List.of();
-    private Optional<NodeId> upstream = Optional.empty();
-    private Optional<NodeId> previousUpstream = Optional.empty();
-    private boolean waiting;
+    private final PullServer server;
+    private final UpstreamChoice upstream;
+
+    /** The node whose reply is pending. */
+    private Optional<NodeId> asked = Optional.empty();
+
+    /** The node that has answered the last poll. */
+    private Optional<NodeId> answered = Optional.empty();
+
+    private Pull.Mode askedMode = Pull.Mode.EAGER;
     private long id;
     private long deadline;
     private long retryAt;
+    private long eagerUntil;
     private long reportedIndex;
     private Optional<NodeId> reportedTo = Optional.empty();
-    private long reportedAt;
+    private long nextReport;
+
     /** The number of consecutive upstream nodes that had not heard from a leader recently. */
     private int upstreamsWithoutLeader;
 
-    /** The number of consecutive upstream nodes that did not reply. */
-    private int silentUpstreams;
-
-    Puller(Replica replica, SnapshotReceiver snapshots) {
+    Puller(Replica replica, SnapshotReceiver snapshots, PullServer server) {
         this.replica = replica;
         this.snapshots = snapshots;
+        this.server = server;
+        upstream = new UpstreamChoice(replica);
         retryAt = replica.now;
+        eagerUntil = replica.now;
+        nextReport = replica.now;
     }
 
     long deadline() {
-        if (waiting) {
+        if (isWaiting()) {
             return deadline;
         }
         return retryAt > replica.now ? retryAt : TimingNanos.NEVER;
     }
 
-    /** Sets the nodes to pull from. If another voter is among them, the upstream node is chosen again, so that the voters share the load. */
+    private boolean isWaiting() {
+        return asked.isPresent() && asked.equals(upstream.current());
+    }
+
     void reachable(List<NodeId> nodes) {
-        Membership membership = replica.membership();
-        boolean hasNewVoter = nodes.stream()
-                .anyMatch(node -> membership.isVoter(node) && !node.equals(replica.self) && !reachable.contains(node));
-        reachable = nodes.stream().filter(node -> !node.equals(replica.self)).toList();
-        if (upstream.filter(node -> !reachable.contains(node) || hasNewVoter).isPresent()) {
-            dropUpstream();
-        }
+        upstream.setReachable(nodes);
+    }
+
+    void preferred(List<NodeId> nodes) {
+        upstream.setPreferred(nodes);
+    }
+
+    /** Requests all entries without delay for a while, because further requests of the same client are likely. */
+    void entriesAwaited() {
+        eagerUntil = replica.now + replica.timingNanos.electionMax();
+    }
+
+    void lost(NodeId node) {
+        upstream.avoid(node);
+        suspected(node);
     }
 
     void suspected(NodeId node) {
-        if (upstream.equals(Optional.of(node))) {
-            dropUpstream();
+        if (upstream.isCurrent(node)) {
+            upstream.drop();
         }
     }
 
     /** Returns whether a reply of this node is pending. */
     boolean awaits(NodeId node) {
-        return waiting && upstream.equals(Optional.of(node));
+        return isWaiting() && upstream.isCurrent(node);
     }
 
     void tick() {
-        if (waiting && replica.now >= deadline) {
-            silentUpstreams++;
-            dropUpstream();
+        if (isWaiting() && replica.now >= deadline) {
+            asked = Optional.empty();
+            upstream.failed(true);
         }
     }
 
     /** Stops pulling because a leader sends to this node. */
     void stop() {
-        waiting = false;
+        asked = Optional.empty();
         retryAt = replica.now;
     }
 
     /** Handles a part of a snapshot, which also counts as a reply. */
     void chunkReceived() {
-        waiting = false;
+        asked = Optional.empty();
+        entriesAwaited();
     }
 
     /** Handles a reply. Returns false if the two logs conflict in committed entries. */
@@ -101,8 +127,11 @@ final class Puller {
         }
         learnLeader(reply);
         if (expected) {
-            waiting = false;
-            silentUpstreams = 0;
+            answered = asked;
+            asked = Optional.empty();
+            if (!reply.entries().isEmpty() && replica.commit() < reply.commit()) {
+                entriesAwaited();
+            }
             checkUpstream(reply);
         }
         return true;
@@ -110,17 +139,23 @@ final class Puller {
 
     /** Sends the next poll if it is due, and reports the position of this node to the leader. */
     void pull() {
-        boolean ready = !waiting
+        if (!isWaiting() || (askedMode != Pull.Mode.EAGER && isEager())) {
+            asked = Optional.empty();
+        }
+        boolean ready = asked.isEmpty()
                 && replica.now >= retryAt
                 && !replica.isInstalling()
                 && replica.journal.durable() == replica.log.lastIndex();
         if (ready) {
-            chooseUpstream();
-            upstream.ifPresent(this::ask);
+            upstream.choose().ifPresent(this::ask);
         }
         if (isPositionDue()) {
             reportToLeader();
         }
+    }
+
+    private boolean isEager() {
+        return replica.now < eagerUntil || server.hasEagerClients() || !upstream.isPreferred();
     }
 
     /**
@@ -129,25 +164,37 @@ final class Puller {
      */
     private boolean isPositionDue() {
         long progress = replica.durableCommit() - reportedIndex;
-        boolean isAwaited = reportedIndex == 0 || replica.membership().voters().size() < SELF_SUFFICIENT_VOTERS;
+        boolean isAwaited = reportedIndex == 0 || replica.membership().needsObserverCopies();
         return progress > (isAwaited ? 0 : replica.timing.promoteWithin() / 2);
     }
 
     private void ask(NodeId node) {
-        waiting = true;
+        asked = Optional.of(node);
+        askedMode = isEager() ? Pull.Mode.EAGER : asked.equals(answered) ? Pull.Mode.IDLE : Pull.Mode.PROBE;
+        answered = Optional.empty();
         id++;
-        deadline = replica.now + replica.timingNanos.pullTimeout();
+        TimingNanos timing = replica.timingNanos;
+        deadline = replica.now
+                + switch (askedMode) {
+                    case EAGER -> timing.pullTimeout();
+                    case IDLE -> timing.idleTimeout();
+                    case PROBE -> upstream.isFallback() ? timing.probeTimeout() : timing.idleTimeout();
+                };
         replica.out.send(
                 node,
-                new RaftMessage.Pull(
+                new Pull(
                         replica.term(),
                         id,
                         replica.commit(),
                         replica.durableCommit(),
                         snapshots.indexFrom(node),
-                        snapshots.receivedFrom(node)));
-        if (!reportedTo.equals(replica.leader)
-                || replica.now - reportedAt >= replica.timingNanos.pullTimeout() + replica.timingNanos.electionMin()) {
+                        snapshots.receivedFrom(node),
+                        askedMode));
+        if (!reportedTo.equals(replica.leader) && upstream.isPreferred()) {
+            reportedTo = replica.leader; // a new leader is spared the connections of all observers at the same time
+            nextReport = replica.now + replica.random.nextLong(timing.positionInterval(true) / 3);
+        }
+        if (!reportedTo.equals(replica.leader) || replica.now >= nextReport) {
             reportToLeader();
         }
     }
@@ -155,9 +202,9 @@ final class Puller {
     private void reportToLeader() {
         reportedIndex = replica.durableCommit();
         reportedTo = replica.leader;
-        reportedAt = replica.now;
+        nextReport = replica.now + replica.timingNanos.positionInterval(upstream.isPreferred());
         replica.leader
-                .filter(node -> !upstream.equals(Optional.of(node)))
+                .filter(node -> !upstream.isCurrent(node))
                 .ifPresent(node -> replica.out.send(node, new RaftMessage.Position(replica.term(), reportedIndex)));
     }
 
@@ -171,45 +218,20 @@ final class Puller {
     }
 
     private void checkUpstream(RaftMessage.PullReply reply) {
-        boolean fresh = reply.leaderAgeNanos() >= 0 && reply.leaderAgeNanos() <= replica.timingNanos.electionMax();
-        if (!fresh) {
-            dropUpstream();
-            if (reply.entries()
-                    .isEmpty()) { // another node may know the leader, as when many nodes start at once; without a
-                // leader, none does
-                upstreamsWithoutLeader++;
-                retryAt = replica.now
-                        + Math.min(
-                                replica.timingNanos.heartbeat(),
-                                upstreamsWithoutLeader * replica.timingNanos.jitterMin());
-            }
-        } else {
+        TimingNanos timing = replica.timingNanos;
+        if (reply.leaderAgeNanos() >= 0 && reply.leaderAgeNanos() <= timing.electionMax()) {
             upstreamsWithoutLeader = 0;
+            upstream.succeeded();
+            return;
         }
-    }
-
-    private void dropUpstream() {
-        previousUpstream = upstream;
-        upstream = Optional.empty();
-        waiting = false;
-    }
-
-    private void chooseUpstream() {
-        if (upstream.isEmpty()) {
-            List<NodeId> candidates = reachable.stream()
-                    .filter(node -> !replica.suspects.contains(node))
-                    .toList();
-            List<NodeId> voters =
-                    candidates.stream().filter(replica.membership()::isVoter).toList();
-            upstream = randomOf(silentUpstreams >= voters.size() ? candidates : voters);
+        boolean mayBeElecting = upstream.isPreferred() && upstreamsWithoutLeader < ELECTION_POLLS;
+        if (!mayBeElecting) {
+            upstream.failed(false);
         }
-    }
-
-    private Optional<NodeId> randomOf(List<NodeId> nodes) {
-        List<NodeId> others = nodes.stream()
-                .filter(node -> !previousUpstream.equals(Optional.of(node)))
-                .toList();
-        List<NodeId> pool = others.isEmpty() ? nodes : others;
-        return pool.isEmpty() ? Optional.empty() : Optional.of(pool.get(replica.random.nextInt(pool.size())));
+        if (reply.entries().isEmpty()) {
+            // Another node may know the leader, as when many nodes start at once. Without a leader, none does.
+            upstreamsWithoutLeader++;
+            retryAt = replica.now + Math.min(timing.heartbeat(), upstreamsWithoutLeader * timing.jitterMin());
+        }
     }
 }

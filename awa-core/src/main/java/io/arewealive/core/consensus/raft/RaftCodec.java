@@ -41,7 +41,9 @@ public final class RaftCodec {
         TIMEOUT_NOW,
         PULL,
         PULL_REPLY,
-        POSITION
+        POSITION,
+        IDLE_PULL,
+        PROBE_PULL
     }
 
     private RaftCodec() {}
@@ -117,7 +119,12 @@ public final class RaftCodec {
         } else if (message instanceof RaftMessage.AppendRefused m) {
             head(out, Tag.APPEND_REFUSED, m).i64(m.round()).i64(m.prevIndex()).i64(m.hint());
         } else if (message instanceof RaftMessage.Pull m) {
-            head(out, Tag.PULL, m).i64(m.id()).i64(m.position()).i64(m.durable());
+            Tag tag = switch (m.mode()) {
+                case EAGER -> Tag.PULL;
+                case IDLE -> Tag.IDLE_PULL;
+                case PROBE -> Tag.PROBE_PULL;
+            };
+            head(out, tag, m).i64(m.id()).i64(m.position()).i64(m.durable());
             out.i64(m.snapshotIndex()).i64(m.snapshotOffset());
         } else if (message instanceof RaftMessage.PullReply m) {
             head(out, Tag.PULL_REPLY, m).i64(m.id()).optional(m.leader(), RaftCodec::writeNode);
@@ -167,10 +174,16 @@ public final class RaftCodec {
                 new RaftMessage.SnapshotChunk(term, readMeta(in), count(in), count(in), in.bytes(MAX_PAYLOAD));
             case SNAPSHOT_REPLY -> new RaftMessage.SnapshotReply(term, count(in), count(in), in.bool());
             case TIMEOUT_NOW -> new RaftMessage.TimeoutNow(term);
-            case PULL -> new RaftMessage.Pull(term, count(in), count(in), count(in), count(in), count(in));
+            case PULL -> readPull(term, RaftMessage.Pull.Mode.EAGER, in);
+            case IDLE_PULL -> readPull(term, RaftMessage.Pull.Mode.IDLE, in);
+            case PROBE_PULL -> readPull(term, RaftMessage.Pull.Mode.PROBE, in);
             case PULL_REPLY -> readPullReply(term, in);
             case POSITION -> new RaftMessage.Position(term, count(in));
         };
+    }
+
+    private static RaftMessage readPull(long term, RaftMessage.Pull.Mode mode, WireReader in) {
+        return new RaftMessage.Pull(term, count(in), count(in), count(in), count(in), count(in), mode);
     }
 
     private static RaftMessage readPullReply(long term, WireReader in) {

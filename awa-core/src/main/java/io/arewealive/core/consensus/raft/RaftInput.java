@@ -65,6 +65,21 @@ public sealed interface RaftInput {
         }
     }
 
+    /** The nodes from which an observer pulls if it can, the best one first. They must support idle pulls. */
+    record Preferred(List<NodeId> nodes) implements RaftInput {
+
+        /** Copies the list. */
+        public Preferred {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
+    /** A preferred node is lost according to the leader. */
+    record UpstreamLost(NodeId node) implements RaftInput {}
+
+    /** A client on this node waits until an entry is applied here, so no entry may be withheld. */
+    record EntriesAwaited() implements RaftInput {}
+
     /** This node is about to stop. Its commit index is written to disk, so that a node that starts alone shows everything it knew. */
     record Stopping() implements RaftInput {}
 

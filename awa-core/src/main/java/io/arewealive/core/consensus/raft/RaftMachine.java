@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,20 +41,32 @@ public final class RaftMachine {
     private Membership reportedMembership = Membership.none();
     private long lastWrite;
 
+    /** Creates a machine for which no entry is routine. */
+    public RaftMachine(
+            NodeId self, RaftTiming timing, RecoveredState recovered, RandomGenerator random, long nowNanos) {
+        this(self, timing, recovered, entry -> false, random, nowNanos);
+    }
+
     /**
      * Creates the machine from the state recovered from disk.
      *
+     * @param isRoutine tests whether idle observers may receive an entry late
      * @param random the source of random timeouts and choices
      */
     public RaftMachine(
-            NodeId self, RaftTiming timing, RecoveredState recovered, RandomGenerator random, long nowNanos) {
+            NodeId self,
+            RaftTiming timing,
+            RecoveredState recovered,
+            Predicate<Entry> isRoutine,
+            RandomGenerator random,
+            long nowNanos) {
         replica = new Replica(self, timing, recovered, random, nowNanos);
         replica.role = replica.passiveRole();
         election = new Election(replica);
         follower = new Follower(replica);
         snapshots = new SnapshotReceiver(replica);
-        puller = new Puller(replica, snapshots);
-        pullServer = new PullServer(replica);
+        pullServer = new PullServer(replica, isRoutine);
+        puller = new Puller(replica, snapshots, pullServer);
         unrestored = Optional.of(recovered);
         lastWrite = nowNanos;
     }
@@ -86,9 +99,9 @@ public final class RaftMachine {
         return Math.min(deadline, leadership.map(LeaderTerm::deadline).orElseGet(election::deadline));
     }
 
-    /** Returns whether this node is a leader that waits for replies to entries or reads. Replies to mere heartbeats are not urgent. */
-    public boolean awaitsReplies() {
-        return leadership.isPresent() && leadership.get().awaitsReplies();
+    /** Returns whether replies of voters or idle pulls may need an immediate reaction. At rest, neither do. */
+    public boolean awaitsMessages() {
+        return (leadership.isPresent() && leadership.get().awaitsReplies()) || pullServer.expectsLaggingPulls();
     }
 
     /** Returns the current state. */
@@ -105,7 +118,8 @@ public final class RaftMachine {
                 replica.deciders(),
                 replica.remoteUpdates(),
                 hasQuorum(),
-                leadership.map(LeaderTerm::positions).orElse(Map.of()));
+                leadership.map(LeaderTerm::voterPositions).orElse(Map.of()),
+                leadership.map(LeaderTerm::observerPositions).orElse(Map.of()));
     }
 
     /**
@@ -157,6 +171,12 @@ public final class RaftMachine {
             suspect(suspect);
         } else if (input instanceof RaftInput.Reachable reachable) {
             puller.reachable(reachable.nodes());
+        } else if (input instanceof RaftInput.Preferred preferred) {
+            puller.preferred(preferred.nodes());
+        } else if (input instanceof RaftInput.UpstreamLost lost) {
+            puller.lost(lost.node());
+        } else if (input instanceof RaftInput.EntriesAwaited) {
+            puller.entriesAwaited();
         } else if (input instanceof RaftInput.SnapshotSaved saved) {
             snapshotSaved(saved.meta());
         } else if (input instanceof RaftInput.Stopping) {

@@ -100,8 +100,24 @@ public sealed interface RaftMessage {
      * @param snapshotIndex the index of a partially received snapshot; 0 if there is none
      * @param snapshotOffset the length of the part received
      */
-    record Pull(long term, long id, long position, long durable, long snapshotIndex, long snapshotOffset)
-            implements RaftMessage {}
+    record Pull(long term, long id, long position, long durable, long snapshotIndex, long snapshotOffset, Mode mode)
+            implements RaftMessage {
+
+        /** Creates an eager pull. */
+        public Pull(long term, long id, long position, long durable, long snapshotIndex, long snapshotOffset) {
+            this(term, id, position, durable, snapshotIndex, snapshotOffset, Mode.EAGER);
+        }
+
+        /** When the sender wants a reply. */
+        public enum Mode {
+            /** As soon as any entry is committed. */
+            EAGER,
+            /** Routine entries need no reply, and the sender waits longer. */
+            IDLE,
+            /** At once, because the sender does not know yet whether the receiver works. Routine entries may be left out. */
+            PROBE
+        }
+    }
 
     /**
      * The reply to {@link Pull}.

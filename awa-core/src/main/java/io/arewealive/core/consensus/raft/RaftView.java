@@ -3,6 +3,8 @@ package io.arewealive.core.consensus.raft;
 import io.arewealive.node.NodeId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * An immutable snapshot of the Raft machine's state.
@@ -20,7 +22,8 @@ import java.util.Optional;
  *     that needed this one
  * @param quorum on a leader, whether a quorum has replied within the last election timeout; on other nodes, whether such a leader was heard
  *     within that time
- * @param matched on a leader, the index up to which each voter and each pulling observer is known to have the log on disk; otherwise empty
+ * @param voterPositions on a leader, the index up to which it and each voter is known to have the log on disk; otherwise empty
+ * @param observerPositions the same for the observers that have reported theirs
  */
 public record RaftView(
         RaftRole role,
@@ -34,11 +37,26 @@ public record RaftView(
         Membership deciders,
         long remoteUpdates,
         boolean quorum,
-        Map<NodeId, Long> matched) {
+        Map<NodeId, Long> voterPositions,
+        Map<NodeId, Long> observerPositions) {
 
-    /** Copies the map. */
+    /** Copies the maps. */
     public RaftView {
-        matched = Map.copyOf(matched);
+        voterPositions = Map.copyOf(voterPositions);
+        observerPositions = Map.copyOf(observerPositions);
+    }
+
+    /** Returns the index up to which a node has the log on disk, if this node is the leader and knows it. */
+    public OptionalLong position(NodeId node) {
+        Long position = voterPositions.containsKey(node) ? voterPositions.get(node) : observerPositions.get(node);
+        return position == null ? OptionalLong.empty() : OptionalLong.of(position);
+    }
+
+    /** Returns the number of nodes that are known to have an entry on disk, apart from the given one. */
+    public long countCopies(long index, NodeId except) {
+        return Stream.concat(voterPositions.entrySet().stream(), observerPositions.entrySet().stream())
+                .filter(each -> each.getValue() >= index && !each.getKey().equals(except))
+                .count();
     }
 
     /** Returns whether this node decides without the other one of a pair. */

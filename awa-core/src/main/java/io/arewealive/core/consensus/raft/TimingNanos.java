@@ -28,7 +28,32 @@ record TimingNanos(long heartbeat, long electionMin, long electionMax, long jitt
 
     /** Returns how long a pull may remain without a reply. */
     long pullTimeout() {
-        return pullWait + 2 * heartbeat;
+        return pullWait + probeTimeout();
+    }
+
+    /** Returns from when a voter answers an idle pull if it is awake anyway, which it is with each heartbeat. */
+    long idleWaitMin() {
+        return pullWait * 6 / 5;
+    }
+
+    /** Returns when an idle pull is answered at the latest. */
+    long idleWaitMax() {
+        return 2 * pullWait;
+    }
+
+    /** Returns how long an idle pull may remain without a reply. Enough of {@code electionMax} remains to ask another node. */
+    long idleTimeout() {
+        return idleWaitMax() + probeTimeout();
+    }
+
+    /** Returns how long a pull that is answered at once may remain without a reply. */
+    long probeTimeout() {
+        return 2 * heartbeat;
+    }
+
+    /** Returns how often an observer repeats its position for the leader. */
+    long positionInterval(boolean hasPreferredUpstream) {
+        return hasPreferredUpstream ? 15 * electionMax : pullTimeout() + electionMin;
     }
 
     private static long between(long min, long max, RandomGenerator random) {

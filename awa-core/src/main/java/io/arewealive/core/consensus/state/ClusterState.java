@@ -133,7 +133,7 @@ public final class ClusterState {
         return protocols.getOrDefault(id, Protocol.FIRST);
     }
 
-    /** Returns the index of the latest entry that did more than record the progress of a voter; 0 if none was applied since the start. */
+    /** Returns the index of the latest entry that did more than renew leases or record the progress of a voter; 0 if none was applied since the start. */
     public long lastChangeIndex() {
         return lastChangeIndex;
     }
@@ -188,8 +188,9 @@ public final class ClusterState {
     }
 
     private boolean changesState(Command command) {
-        return !(command instanceof Command.RecordProgress progressed)
-                || progressed.incarnation() != progress(progressed.node()).incarnation();
+        return command instanceof Command.RecordProgress progressed
+                ? progressed.incarnation() != progress(progressed.node()).incarnation()
+                : !command.isRenewal();
     }
 
     /** The context in which one command is applied: its metadata, the operations on this state, and the collected effects. */

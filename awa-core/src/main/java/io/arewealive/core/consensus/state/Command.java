@@ -53,6 +53,11 @@ public interface Command {
         return 0;
     }
 
+    /** Returns whether this command only renews leases. */
+    default boolean isRenewal() {
+        return false;
+    }
+
     /** Reads a command. */
     static Command read(WireReader in) {
         int number = in.u8();
@@ -348,6 +353,13 @@ public interface Command {
         @Override
         public int protocol() {
             return KvCodec.protocol(write);
+        }
+
+        @Override
+        public boolean isRenewal() {
+            return write instanceof KvWrite.Renew
+                    || (write instanceof KvWrite.All all
+                            && all.writes().stream().allMatch(KvWrite.Renew.class::isInstance));
         }
 
         @Override

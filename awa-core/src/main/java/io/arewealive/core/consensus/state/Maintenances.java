@@ -98,6 +98,11 @@ public final class Maintenances {
         return expired;
     }
 
+    /** Returns whether there is no window, not even an expired one. */
+    public boolean isEmpty() {
+        return nodes.isEmpty() && cluster.isEmpty();
+    }
+
     /** Returns whether {@link #expire} would remove a maintenance window. */
     public boolean isAnyExpired(long timeMillis) {
         return cluster.filter(window -> !window.isActive(timeMillis)).isPresent()

@@ -39,8 +39,14 @@ public sealed interface Input {
         @Override
         public boolean isDeferrable() {
             Message plain = message.withoutEpoch();
+            if (plain instanceof Message.Raft raft) {
+                return raft.message() instanceof RaftMessage.AppendReply
+                        || (raft.message() instanceof RaftMessage.Pull pull
+                                && pull.mode() == RaftMessage.Pull.Mode.IDLE);
+            }
             return plain instanceof Message.Heartbeat
-                    || (plain instanceof Message.Raft raft && raft.message() instanceof RaftMessage.AppendReply);
+                    || (plain instanceof MonitoringMessage.Report report
+                            && report.observations().isEmpty());
         }
     }
 

@@ -51,7 +51,15 @@ public sealed interface Message
     }
 
     /** A message of the Raft protocol. */
-    record Raft(RaftMessage message) implements Message {}
+    record Raft(RaftMessage message) implements Message {
+
+        @Override
+        public int protocol() {
+            return message instanceof RaftMessage.Pull pull && pull.mode() != RaftMessage.Pull.Mode.EAGER
+                    ? Protocol.IDLE_PULLS
+                    : Protocol.FIRST;
+        }
+    }
 
     /** The regular heartbeat to the nodes that monitor the sender. */
     record Heartbeat(NodeFacts facts) implements Message {}

@@ -72,6 +72,20 @@ public sealed interface MonitoringMessage extends Message {
         }
     }
 
+    /** The leader's notice to an observer that the node from which it pulls the log is lost. */
+    record UpstreamLost(NodeId upstream) implements MonitoringMessage {
+
+        @Override
+        public int protocol() {
+            return Protocol.IDLE_PULLS;
+        }
+
+        @Override
+        public void write(WireWriter out) {
+            out.u8(4).uuid(upstream.value());
+        }
+    }
+
     /**
      * Reads a message.
      *
@@ -85,6 +99,7 @@ public sealed interface MonitoringMessage extends Message {
                         in.list(NodeTableState.MAX_NODES, Observation::read), FactsCursor.read(in), NodeFacts.read(in));
             case 2 -> new FactsUpdate(FactsCursor.read(in), in.list(NodeTableState.MAX_NODES, ReportedFacts::read));
             case 3 -> new Relay(in.list(NodeTableState.MAX_NODES, RelayedObservation::read), in.bool());
+            case 4 -> new UpstreamLost(new NodeId(in.uuid()));
             default -> throw new WireException("unknown number of a monitoring message: " + number);
         };
     }

@@ -46,14 +46,14 @@ public record NodeFacts(
 
     private static final int MAX_SOFTWARE = 64;
 
-    /** Returns whether anything other than the time has changed since the same node's earlier report. */
+    /** Returns whether anything other than the time and the log position has changed since the same node's earlier report. */
     public boolean differsFrom(@Nullable NodeFacts former) {
         return former == null
                 || !new NodeFacts(
                                 version,
                                 hash,
-                                applied,
-                                last,
+                                former.applied,
+                                former.last,
                                 term,
                                 role,
                                 synced,

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.rules;
 
+import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.failover.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;

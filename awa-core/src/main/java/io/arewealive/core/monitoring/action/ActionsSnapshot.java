@@ -3,7 +3,7 @@ package io.arewealive.core.monitoring.action;
 import static java.util.Comparator.comparing;
 
 import io.arewealive.core.base.values.Backoff;
-import io.arewealive.core.failover.rules.RendezvousHash;
+import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.monitoring.action.ActionProgress.Assignment;
 import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.Prober;

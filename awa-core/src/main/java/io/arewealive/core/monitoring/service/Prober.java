@@ -1,6 +1,6 @@
 package io.arewealive.core.monitoring.service;
 
-import io.arewealive.core.failover.rules.RendezvousHash;
+import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.node.NodeId;
 import java.time.Instant;
 import java.util.Collection;

@@ -225,6 +225,13 @@ final class LocalCluster {
         final List<Input> mailbox = new ArrayList<>();
         long stepCount;
         long messageCount;
+
+        /** The number of writes to the log. */
+        long writeCount;
+
+        /** The nodes from which this one has pulled, in order and without immediate repetitions. */
+        final List<NodeId> pulledFrom = new ArrayList<>();
+
         long snapshotCount;
         boolean diskHangs;
         /** The database accepts writes but never confirms them. */
@@ -713,6 +720,7 @@ final class LocalCluster {
             post(host.id, new Input.SnapshotFailed("no room"));
         } else if (effect instanceof Effect.Persist persist) {
             if (!host.diskHangs) {
+                host.writeCount++;
                 host.log.orElseThrow().persist(persist.work());
                 if (persist.work().entries().isEmpty()) {
                     host.log.orElseThrow().writeCommit(); // the real writer does this as soon as it is idle
@@ -901,6 +909,13 @@ final class LocalCluster {
     private void send(Host from, NodeId to, Message message) {
         Host target = hosts.get(to);
         from.messageCount++;
+        boolean isPull = message.withoutEpoch() instanceof Message.Raft raftMessage
+                && raftMessage.message() instanceof RaftMessage.Pull;
+        if (isPull
+                && (from.pulledFrom.isEmpty()
+                        || !from.pulledFrom.get(from.pulledFrom.size() - 1).equals(to))) {
+            from.pulledFrom.add(to);
+        }
         boolean lost = random.nextInt(100) < lossPercent;
         if (lost || target == null || !target.isUp() || !connected(from.id, to)) {
             return;

@@ -31,7 +31,7 @@ class ObserverTest {
         assertEquals(RaftRole.OBSERVER, view.role());
         assertEquals(Optional.of(id(leader.number)), view.leader());
         assertTrue(view.quorum());
-        assertTrue(leader.view().matched().get(id(4)) >= 25);
+        assertTrue(leader.view().position(id(4)).orElseThrow() >= 25);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.rules;
+package io.arewealive.core.consensus.liveness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -17,6 +17,11 @@ public final class RendezvousHash {
         var sum = new CRC32();
         sum.update((thing + "/" + node).getBytes(UTF_8));
         return mix(sum.getValue());
+    }
+
+    /** Returns the value of a node for a key that is a node itself. */
+    public static long of(NodeId key, NodeId node) {
+        return mix(mix(key.value().hashCode()) + node.value().hashCode());
     }
 
     /**

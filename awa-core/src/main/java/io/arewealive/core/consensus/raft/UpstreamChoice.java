@@ -1,0 +1,142 @@
+package io.arewealive.core.consensus.raft;
+
+import io.arewealive.node.NodeId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Chooses the node to pull from: the preferred ones in their order, then a random voter, and any reachable node if no voter replies. A choice
+ * is kept until it fails or a better one appears. While preferred nodes exist, any other choice is given up after a while.
+ */
+final class UpstreamChoice {
+
+    /** For how many times {@code electionMax} a node other than the first preferred one is kept. */
+    private static final int FALLBACK_ELECTIONS = 15;
+
+    private final Replica replica;
+    private List<NodeId> reachable = List.of();
+    private List<NodeId> preferred = List.of();
+    private Optional<NodeId> current = Optional.empty();
+    private Optional<NodeId> previous = Optional.empty();
+    private long chosenAt;
+
+    /** The preferred nodes that have failed since this node last returned to the first one. */
+    private final Set<NodeId> failedPreferred = new HashSet<>();
+
+    /** The number of consecutive other nodes that did not reply. */
+    private int silentNodes;
+
+    UpstreamChoice(Replica replica) {
+        this.replica = replica;
+    }
+
+    Optional<NodeId> current() {
+        return current;
+    }
+
+    boolean isCurrent(NodeId node) {
+        return current.equals(Optional.of(node));
+    }
+
+    boolean isPreferred() {
+        return current.filter(preferred::contains).isPresent();
+    }
+
+    /** Returns whether the current node replaces a preferred one that has failed. */
+    boolean isFallback() {
+        return !failedPreferred.isEmpty();
+    }
+
+    /** Sets the nodes to pull from. If another voter is among them, the choice is made again, so that the voters share the load. */
+    void setReachable(List<NodeId> nodes) {
+        Membership membership = replica.membership();
+        boolean hasNewVoter = nodes.stream()
+                .anyMatch(node -> membership.isVoter(node) && !node.equals(replica.self) && !reachable.contains(node));
+        reachable = nodes.stream().filter(node -> !node.equals(replica.self)).toList();
+        if (!isPreferred()
+                && current.filter(node -> !reachable.contains(node) || hasNewVoter)
+                        .isPresent()) {
+            drop();
+        }
+    }
+
+    void setPreferred(List<NodeId> nodes) {
+        boolean hasSameFirst =
+                nodes.stream().findFirst().equals(preferred.stream().findFirst());
+        preferred = nodes;
+        failedPreferred.retainAll(nodes);
+        if (!hasSameFirst) {
+            returnToFirst();
+        }
+    }
+
+    private void returnToFirst() {
+        failedPreferred.clear();
+        boolean staysValid = preferred.isEmpty()
+                ? current.filter(reachable::contains).isPresent()
+                : current.equals(firstPreferred());
+        if (!staysValid) {
+            drop();
+        }
+    }
+
+    /** Records a reply with recent information about the leader. */
+    void succeeded() {
+        silentNodes = 0;
+        if (!preferred.isEmpty() && replica.now - chosenAt > FALLBACK_ELECTIONS * replica.timingNanos.electionMax()) {
+            chosenAt = replica.now;
+            returnToFirst();
+        }
+    }
+
+    /** Gives the current node up, because it did not reply or has not heard from a leader recently. */
+    void failed(boolean isSilent) {
+        if (isPreferred()) {
+            current.ifPresent(failedPreferred::add);
+        } else {
+            silentNodes = isSilent ? silentNodes + 1 : 0;
+        }
+        drop();
+    }
+
+    /** Passes over a preferred node from now on. */
+    void avoid(NodeId node) {
+        failedPreferred.add(node);
+    }
+
+    void drop() {
+        previous = current;
+        current = Optional.empty();
+    }
+
+    /** Returns the current node, after choosing one if there is none. */
+    Optional<NodeId> choose() {
+        if (current.isEmpty()) {
+            chosenAt = replica.now;
+            current = firstPreferred().or(this::anyOther);
+        }
+        return current;
+    }
+
+    private Optional<NodeId> firstPreferred() {
+        return preferred.stream()
+                .filter(node -> !failedPreferred.contains(node) && !replica.suspects.contains(node))
+                .findFirst();
+    }
+
+    private Optional<NodeId> anyOther() {
+        List<NodeId> candidates = reachable.stream()
+                .filter(node -> !replica.suspects.contains(node))
+                .toList();
+        List<NodeId> voters =
+                candidates.stream().filter(replica.membership()::isVoter).toList();
+        List<NodeId> nodes = silentNodes >= voters.size() ? candidates : voters;
+        List<NodeId> others = nodes.stream()
+                .filter(node -> !previous.equals(Optional.of(node)))
+                .toList();
+        List<NodeId> pool = others.isEmpty() ? nodes : others;
+        return pool.isEmpty() ? Optional.empty() : Optional.of(pool.get(replica.random.nextInt(pool.size())));
+    }
+}
