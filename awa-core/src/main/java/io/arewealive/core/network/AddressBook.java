@@ -20,6 +20,7 @@ final class AddressBook {
 
     private final Map<Address, NodeAddress> owners = BoundedMap.leastRecentlyUsed(MAX_ENTRIES);
     private final Map<NodeId, NodeAddress> latest = BoundedMap.leastRecentlyUsed(MAX_ENTRIES);
+    private final Map<NodeId, NodeAddress> discovered = BoundedMap.leastRecentlyUsed(MAX_ENTRIES);
     private final Map<NodeId, NodeAddress> members = new HashMap<>();
     private List<Address> view = List.of();
 
@@ -47,10 +48,22 @@ final class AddressBook {
         return false;
     }
 
+    /** Records an address that another node has named. It is used only as long as its node is not in the view and has sent no frame. */
+    synchronized void discovered(NodeAddress address) {
+        discovered.merge(
+                address.node(), address, (known, named) -> known.incarnation() < named.incarnation() ? named : known);
+    }
+
+    /** Returns whether an address is outside the view, although another one of the same node is in it. */
+    synchronized boolean isSecondProcess(Address address, NodeId node) {
+        return members.containsKey(node) && !view.contains(address);
+    }
+
     /** Returns the current address of a node. Members are never evicted, however many non-members send frames. */
     synchronized Optional<Address> addressOf(NodeId node) {
         return Optional.ofNullable(latest.get(node))
                 .or(() -> Optional.ofNullable(members.get(node)))
+                .or(() -> Optional.ofNullable(discovered.get(node)))
                 .map(NodeAddress::address);
     }
 

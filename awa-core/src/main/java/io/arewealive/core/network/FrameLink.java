@@ -33,6 +33,11 @@ interface FrameLink {
     /** Returns whether the physical address of a destination is known. */
     boolean isReachable(Address to);
 
+    /** Returns whether there is a connection to a destination; false if this link does not know. */
+    default boolean isConnected(Address to) {
+        return false;
+    }
+
     /** Returns the physical address of a member, for messages. */
     String describeAddress(Address member);
 

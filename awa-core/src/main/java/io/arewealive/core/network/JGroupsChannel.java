@@ -39,6 +39,13 @@ public final class JGroupsChannel implements Channel {
     private volatile ChannelListener listener = new NoListener();
     private volatile UUID clusterId = NO_CLUSTER;
     private volatile boolean closed;
+
+    /**
+     * Whether this node had no cluster when the channel was opened. Only then does it contact nodes before it is in their view: any other node
+     * may be a copy of a running one, which the membership protocol has to reject first.
+     */
+    private volatile boolean isNewNode;
+
     private Optional<ProtocolBeans> beans = Optional.empty();
 
     private JGroupsChannel(ChannelOptions options, RandomGenerator random, ChannelThreads threads) {
@@ -89,6 +96,7 @@ public final class JGroupsChannel implements Channel {
     @Override
     public void open(ChannelListener newListener) {
         listener = newListener;
+        isNewNode = !hasCluster();
         link.open();
         beans.ifPresent(shown -> shown.registerAll(link.stack()));
     }
@@ -242,6 +250,16 @@ public final class JGroupsChannel implements Channel {
                         "another cluster: " + frame.clusterId() + "; this node belongs to " + clusterId);
                 return;
             }
+            if (frame.clusterId().equals(NO_CLUSTER)
+                    && hasCluster()
+                    && addressBook.isSecondProcess(from, frame.from())) {
+                link.send(
+                        from,
+                        encode(
+                                true,
+                                Bytes.EMPTY)); // it learns of the cluster, but must not take the place of the member
+                return;
+            }
             boolean named = addressBook.learn(new NodeAddress(from, frame.from(), frame.incarnation()));
             boolean asksForCluster = frame.greeting() && frame.clusterId().equals(NO_CLUSTER) && hasCluster();
             if (named || (asksForCluster && link.isReachable(from))) {
@@ -252,6 +270,7 @@ public final class JGroupsChannel implements Channel {
             }
             if (!hasCluster() && !frame.clusterId().equals(NO_CLUSTER) && link.isReachable(from)) {
                 listener.clusterFound(link.describeAddress(from));
+                listener.memberReached(frame.from());
             }
             if (!frame.greeting()) {
                 listener.received(frame.from(), frame.clusterId(), frame.incarnation(), frame.body());
@@ -350,8 +369,13 @@ public final class JGroupsChannel implements Channel {
         @Override
         public void addressKnown(Address address) {
             greet();
-            if (hasCluster() && addressBook.isUnknown(address)) {
-                link.send(address, encode(true, Bytes.EMPTY)); // it may have asked before its address was known
+            if (isNewNode) {
+                NodeAddress.of(address).ifPresent(addressBook::discovered);
+            }
+            boolean mayHaveAsked = hasCluster() && addressBook.isUnknown(address); // before its address was known
+            boolean mayAdmit = !hasCluster() && link.isConnected(address);
+            if (mayHaveAsked || mayAdmit) {
+                link.send(address, encode(true, Bytes.EMPTY));
             }
         }
 

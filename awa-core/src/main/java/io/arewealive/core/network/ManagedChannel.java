@@ -66,7 +66,7 @@ final class ManagedChannel implements FrameLink {
             peers.setOwnAddresses(tcp::isSelf);
             peers.setConnectedAddresses(tcp::isConnectedTo);
             tcp.onConnect(peers::connected);
-            peers.onMissingNode(tcp::wakeTimer);
+            peers.onMissingNode(tcp::wakeTimerIfSenior);
             peers.onDiscoveryRequest(listener::discoveryRequested);
             OwnAddresses own =
                     new OwnAddresses(tcp::isSelf, peer -> isAdvertisedAddress(peer, tcp), listener::ownAddressesFound);
@@ -179,6 +179,11 @@ final class ManagedChannel implements FrameLink {
     @Override
     public boolean isReachable(Address to) {
         return transport.down(new Event(Event.GET_PHYSICAL_ADDRESS, to)) != null;
+    }
+
+    @Override
+    public boolean isConnected(Address to) {
+        return transport instanceof TcpTransport tcp && tcp.isConnected(to);
     }
 
     @Override

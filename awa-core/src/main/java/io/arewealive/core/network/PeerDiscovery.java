@@ -77,7 +77,7 @@ final class PeerDiscovery extends Discovery {
     private static final int FIRST_CONTACTS = Ring.MAX_SMALL_CLUSTER;
 
     /** The number of members that call absent nodes. The oldest ones do, since they have seen the most nodes. */
-    private static final int CALLERS = 3;
+    static final int CALLERS = 3;
 
     private final Executor executor;
     private final AbsentNodes absentNodes;

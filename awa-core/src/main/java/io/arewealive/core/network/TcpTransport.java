@@ -1,5 +1,6 @@
 package io.arewealive.core.network;
 
+import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.core.network.SendQueues.Limits;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.node.NodeId;
@@ -28,6 +29,7 @@ import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
 import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
+import org.jgroups.View;
 import org.jgroups.annotations.ManagedOperation;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.PingHeader;
@@ -81,6 +83,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     private volatile Set<NodeId> lost = Set.of();
     private volatile Optional<NodeServer> server = Optional.empty();
     private volatile boolean closing;
+    private volatile boolean isSenior = true;
 
     TcpTransport(
             ProtocolListener uplink,
@@ -116,9 +119,14 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         connectListener = listener;
     }
 
-    /** Lets discovery, merging and retransmission run at their normal intervals for a while. */
-    void wakeTimer() {
-        restingTimer.wake();
+    /**
+     * Lets discovery, merging and retransmission run at their normal intervals for a while, unless this node is a junior member of a large
+     * view. The senior members suffice to find other nodes.
+     */
+    void wakeTimerIfSenior() {
+        if (isSenior) {
+            restingTimer.wake();
+        }
     }
 
     /** Returns the port that this node listens on, or 0 before the start. */
@@ -197,7 +205,10 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     public Object down(Event event) {
         Object result = super.down(event);
         if (event.getType() == Event.VIEW_CHANGE) {
-            wakeTimer();
+            View changed = event.getArg();
+            isSenior = changed.size() <= Ring.MAX_SMALL_CLUSTER
+                    || changed.getMembers().indexOf(local_addr) < PeerDiscovery.CALLERS;
+            wakeTimerIfSenior();
             updateMemberConnections();
         }
         return result;
@@ -262,7 +273,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     /** Replaces the set of nodes that this node considers lost. Thread-safe; returns immediately and closes their connections later. */
     void lost(Set<NodeId> nodes) {
         lost = Set.copyOf(nodes);
-        wakeTimer();
+        wakeTimerIfSenior();
         getTimer().execute(this::closeLostConnections, false);
     }
 
@@ -293,7 +304,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
 
     @Override
     public void connectionAccepted() {
-        wakeTimer();
+        wakeTimerIfSenior();
         uplink.connectionAccepted();
     }
 
@@ -302,7 +313,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         if (closing || isConnectedTo(peer)) {
             return;
         }
-        wakeTimer();
+        restingTimer.wake(); // this node may have been removed from the view
         Set<Address> there = new HashSet<>(logical_addr_cache.keySet());
         there.removeIf(address -> !peer.equals(logical_addr_cache.get(address)));
         if (!Collections.disjoint(there, members)) {
@@ -347,7 +358,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
                 throw new PacketReader.Malformed("too many refused packets");
             }
         } else if (!isMember(sender)) {
-            wakeTimer();
+            wakeTimerIfSenior();
             nonMemberLimits.await(sender, packet.cost(length));
         }
         packet.message().filter(message -> isOfThisCluster(message, from)).ifPresent(message -> {
@@ -356,9 +367,18 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
                     || message.getDest() instanceof PhysicalAddress
                     || !unicastDestMismatch(message.getDest());
             if (forUs && !Objects.equals(message.getSrc(), local_addr)) {
+                learnAddress(message, from);
                 msg_processing_policy.process(message, message.isFlagSet(Message.Flag.OOB));
             }
         });
+    }
+
+    /** Learns where the sender of a frame listens, so that it can be answered before it is in the view. */
+    private void learnAddress(Message message, NodeConnection from) {
+        Address sender = message.getSrc();
+        if (sender != null && FramePort.isFrame(message) && logical_addr_cache.get(sender) == null) {
+            boolean unused = addPhysicalAddressToCache(sender, from.peer(), false);
+        }
     }
 
     /**

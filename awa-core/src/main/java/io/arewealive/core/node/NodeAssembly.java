@@ -98,6 +98,9 @@ final class NodeAssembly {
     /** How long a node that returns to its cluster tries to catch up before it opens its SQL database. */
     private static final Duration STORE_DELAY = Duration.ofMillis(500);
 
+    /** The same for a new node, which has to copy the whole log. */
+    private static final Duration JOINING_STORE_DELAY = Duration.ofSeconds(5);
+
     private final AwaProvider.Plan plan;
     private final AwaConfig config;
     private final Messages messages;
@@ -260,7 +263,7 @@ final class NodeAssembly {
                 Effect.LeaveDone.class, LEAVE_TIMEOUT, token -> new Input.Leave(token, LEAVE_TIMEOUT.toNanos())));
 
         writer.start();
-        store.start(cluster.isPresent() ? STORE_DELAY : Duration.ZERO);
+        store.start(storeDelay(cluster.isPresent()));
         loop.start();
 
         LongSupplier nanos = () -> clock.get().nanos();
@@ -354,6 +357,14 @@ final class NodeAssembly {
                             : "awa.bind and awa.security.keystore");
         }
         return awa;
+    }
+
+    /** A first node opens its database at once, because it waits for an existing cluster anyway. */
+    private Duration storeDelay(boolean hasCluster) {
+        if (hasCluster) {
+            return STORE_DELAY;
+        }
+        return config.start().join().isEmpty() ? Duration.ZERO : JOINING_STORE_DELAY;
     }
 
     private void watchSharedSettings(SnapshotHolder snapshots, ManagementInterfaces interfaces) {

@@ -106,6 +106,11 @@ public final class MessageReceiver implements ChannelListener {
     }
 
     @Override
+    public void memberReached(NodeId member) {
+        mailbox.offerMinor(new Input.MemberReached(member));
+    }
+
+    @Override
     public void connectionAccepted() {
         mailbox.offerMinor(new Input.ConnectionAccepted());
     }

@@ -13,6 +13,7 @@ public final class Heard implements ChannelListener {
 
     private final List<Received> frames = new CopyOnWriteArrayList<>();
     private final List<Set<NodeId>> views = new CopyOnWriteArrayList<>();
+    private final List<NodeId> reachedMembers = new CopyOnWriteArrayList<>();
     private final List<NodeId> closed = new CopyOnWriteArrayList<>();
     private final List<String> refusals = new CopyOnWriteArrayList<>();
     private final List<String> refusedAddresses = new CopyOnWriteArrayList<>();
@@ -29,6 +30,15 @@ public final class Heard implements ChannelListener {
     @Override
     public void viewChanged(Set<NodeId> members) {
         views.add(members);
+    }
+
+    @Override
+    public void memberReached(NodeId member) {
+        reachedMembers.add(member);
+    }
+
+    public List<NodeId> reachedMembers() {
+        return reachedMembers;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -42,6 +43,9 @@ public final class FailureDetector {
     /** The maximum extension of the limits, in multiples of {@code suspect}. */
     private static final int MAX_EXTENSION = 4;
 
+    /** The additional silence that a starting node is allowed, in multiples of {@code suspect}. */
+    private static final int STARTING_EXTENSION = 8;
+
     /** How long messages of a closed connection may still arrive from other threads. */
     private static final long LATE_MESSAGE_NANOS = Duration.ofMillis(10).toNanos();
 
@@ -53,6 +57,7 @@ public final class FailureDetector {
     private final Map<NodeId, Peer> peers = new HashMap<>();
     private final NavigableSet<NodeId> nodes = new TreeSet<>();
     private final Set<NodeId> monitored = new TreeSet<>();
+    private final Set<NodeId> starting = new HashSet<>();
     private LivenessTiming timing;
     private long extensionNanos;
     private long extendedAtNanos;
@@ -76,6 +81,7 @@ public final class FailureDetector {
         peers.keySet().retainAll(permanentByNode.keySet());
         monitored.retainAll(permanentByNode.keySet());
         nodes.retainAll(permanentByNode.keySet());
+        starting.retainAll(permanentByNode.keySet());
         permanentByNode.keySet().stream().filter(id -> !peers.containsKey(id)).forEach(id -> {
             nodes.add(id);
             monitored.add(id);
@@ -100,6 +106,15 @@ public final class FailureDetector {
             }
         }
         return added;
+    }
+
+    /** Sets whether a node is still starting. A JVM that loads its classes and replays the log on a busy host is silent for seconds. */
+    public void setStarting(NodeId id, boolean isStarting) {
+        if (isStarting) {
+            starting.add(id);
+        } else {
+            starting.remove(id);
+        }
     }
 
     /** Returns whether the silence of a node counts. */
@@ -286,6 +301,9 @@ public final class FailureDetector {
                 + peer.excusedNanos()
                 + timing.suspect().toNanos()
                 + extension;
+        if (starting.contains(peer.id())) {
+            silent += STARTING_EXTENSION * timing.suspect().toNanos();
+        }
         if (peer.state() == NodeState.SUSPECT) {
             silent += timing.confirm().toNanos();
         }

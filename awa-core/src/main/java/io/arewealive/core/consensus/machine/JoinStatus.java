@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.bootstrap.BootstrapConsensus;
 import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -150,6 +151,7 @@ final class JoinStatus {
     }
 
     private boolean isAlone() {
-        return context.view.size() <= 1;
+        return context.view.size() <= 1
+                && (context.inCluster ? context.liveness.in(NodeState.ONLINE).isEmpty() : !joining.hasReachedMember());
     }
 }

@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.node.NodeId;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -17,16 +19,25 @@ import java.util.random.RandomGenerator;
 /**
  * Joins this node to a cluster. It asks the reachable nodes one at a time until one admits it: first those known to be in a cluster, then the
  * others, in random order. Called from the node's loop only.
+ *
+ * <p>A member that has answered is asked even if no common view follows, as when the coordinator of the view hangs or is busy. The view gets a
+ * head start, because it rejects a second process with the same node id.
  */
 final class Joining {
 
     private static final long ATTEMPT_NANOS = Duration.ofMillis(700).toNanos();
     private static final long REFUSED_RETRY_NANOS = Duration.ofSeconds(3).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(150).toNanos();
+    private static final long VIEW_WAIT_NANOS = Duration.ofMillis(500).toNanos();
+    private static final int MAX_OUTSIDE_VIEW = 16;
 
     private final MachineContext context;
     private final RandomGenerator random;
     private final Set<NodeId> members = new HashSet<>();
+
+    /** The members outside the view, with the time from which they are asked. */
+    private final Map<NodeId, Long> outsideView = new BoundedMap<>(MAX_OUTSIDE_VIEW);
+
     private List<NodeId> candidates = new ArrayList<>();
     private Optional<NodeId> askedNode = Optional.empty();
     private long nextNanos;
@@ -61,6 +72,9 @@ final class Joining {
      */
     void memberReached(NodeId member) {
         if (!context.view.contains(member)) {
+            if (outsideView.putIfAbsent(member, context.now.nanos() + VIEW_WAIT_NANOS) == null) {
+                context.changedNow();
+            }
             return;
         }
         members.add(member);
@@ -69,6 +83,11 @@ final class Joining {
             candidates.add(member); // candidates are taken from the end
             viewChanged();
         }
+    }
+
+    /** Returns whether a member has answered that is not in the view. */
+    boolean hasReachedMember() {
+        return !outsideView.isEmpty();
     }
 
     /** Returns the nodes known to be in the cluster. */
@@ -83,11 +102,20 @@ final class Joining {
         nextNanos = context.now.nanos() + ATTEMPT_NANOS;
         if (candidates.isEmpty()) {
             candidates = new ArrayList<>(context.otherNodes);
-            shuffle(candidates, random);
             members.retainAll(context.view);
+            outsideView.keySet().removeAll(context.view);
+            outsideView.forEach((member, fromNanos) -> {
+                if (context.now.nanos() - fromNanos >= 0) {
+                    candidates.add(member);
+                    members.add(member);
+                }
+            });
+            shuffle(candidates, random);
             candidates.sort(Comparator.comparing(members::contains));
         }
-        if (!candidates.isEmpty()) {
+        if (candidates.isEmpty()) {
+            nextNanos = context.now.nanos() + (outsideView.isEmpty() ? ATTEMPT_NANOS : RETRY_NANOS);
+        } else {
             askedNode = Optional.of(candidates.remove(candidates.size() - 1));
             context.send(
                     askedNode.get(),

@@ -80,6 +80,9 @@ final class MachineContext {
     /** Whether this node has to monitor all others, however many there are. */
     boolean monitorsAllNodes;
 
+    /** The nodes that receive heartbeats if the cluster is small. */
+    List<NodeId> allReceivers = List.of();
+
     /** The nodes that receive heartbeats if the cluster is large. */
     List<NodeId> selectedReceivers = List.of();
 
@@ -258,6 +261,22 @@ final class MachineContext {
                 .isPresent();
     }
 
+    /**
+     * Returns whether a node that has not been heard yet is probably running. If there is a view, the log counts only for nodes that have come
+     * online since this one started: it is outdated after a restart of the whole cluster.
+     */
+    boolean isPresumedRunning(Peer peer) {
+        if (peer.state() != NodeState.UNKNOWN) {
+            return false;
+        }
+        long startedMillis = now.wallMillis() - (now.nanos() - startedNanos) / 1_000_000;
+        return view.contains(peer.id())
+                || state.nodeCondition(peer.id())
+                        .filter(condition -> condition.state() == NodeState.ONLINE)
+                        .filter(condition -> otherNodes.isEmpty() || condition.sinceMillis() >= startedMillis)
+                        .isPresent();
+    }
+
     /** Returns whether a message of a node has arrived within the time after which it would be suspect. */
     boolean wasHeardRecently(Peer peer) {
         return peer.wasHeardAfter(now.nanos() - tuning.liveness().suspect().toNanos());
@@ -279,7 +298,7 @@ final class MachineContext {
     }
 
     List<NodeId> heartbeatReceivers() {
-        return isLargeCluster ? selectedReceivers : otherNodes;
+        return isLargeCluster ? selectedReceivers : allReceivers;
     }
 
     boolean isSynced() {

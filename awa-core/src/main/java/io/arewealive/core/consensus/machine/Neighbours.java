@@ -1,9 +1,11 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.core.consensus.liveness.Transition;
+import io.arewealive.core.consensus.nodetable.NodeTableState;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -39,7 +41,7 @@ final class Neighbours {
     private final StatusPolling statusPolling;
     private final Set<NodeId> disputed = new HashSet<>();
     private final Map<NodeId, Long> lostNanos = new HashMap<>();
-    private final Map<NodeId, Long> pingedNanos = new HashMap<>();
+    private final Map<NodeId, Long> pingedNanos = new BoundedMap<>(NodeTableState.MAX_NODES);
     private Set<NodeId> ring = Set.of();
 
     Neighbours(MachineContext context, StatusPolling statusPolling) {
@@ -61,8 +63,8 @@ final class Neighbours {
 
     /** Records a ping. Returns whether its sender does not receive heartbeats yet. */
     boolean pinged(NodeId from) {
-        if (context.liveness.peer(from).isEmpty()) {
-            return false;
+        if (context.caughtUp && context.liveness.peer(from).isEmpty()) {
+            return false; // before, its row may just not have arrived
         }
         removeExpiredSubscriptions();
         pingedNanos.put(from, context.now.nanos());
@@ -94,7 +96,7 @@ final class Neighbours {
         int running = isMember ? 1 : context.view.size();
         boolean needsAll = context.monitorsAllNodes;
         for (Peer peer : context.liveness.peers()) {
-            if (peer.isExpected() || context.view.contains(peer.id())) {
+            if (peer.isExpected() || context.view.contains(peer.id()) || context.isPresumedRunning(peer)) {
                 running += isMember ? 1 : 0;
                 needsAll |= expectsAllHeartbeats(peer.id());
             }
@@ -121,7 +123,9 @@ final class Neighbours {
         lostNanos.values().removeIf(since -> now - since > RECENT_LOSS_SUSPECTS * suspect);
         removeExpiredSubscriptions();
 
-        ring = Ring.neighbours(context.self(), context.liveness.nodes(), this::presence);
+        boolean hasPlace =
+                context.state.table().find(context.self()).isPresent(); // a new node passes through earlier tables
+        ring = hasPlace ? Ring.neighbours(context.self(), context.liveness.nodes(), this::presence) : Set.of();
         Set<NodeId> monitored = new TreeSet<>(context.isLargeCluster ? ring : context.liveness.nodes());
         monitored.addAll(disputed);
         monitored.addAll(examined);
@@ -153,7 +157,7 @@ final class Neighbours {
         if (peer.state() == NodeState.ONLINE) {
             return context.wasHeardRecently(peer) ? Ring.Presence.HEARD : Ring.Presence.PRESUMED;
         }
-        if (peer.state() == NodeState.UNKNOWN && context.view.contains(node)) {
+        if (context.isPresumedRunning(peer)) {
             return Ring.Presence.PRESUMED;
         }
         return lostNanos.containsKey(node) ? Ring.Presence.JUST_LOST : Ring.Presence.ABSENT;

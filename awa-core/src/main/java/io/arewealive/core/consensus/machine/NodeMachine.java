@@ -315,6 +315,8 @@ public final class NodeMachine {
             joinStatus.namesUnknown(names.addresses());
         } else if (input instanceof Input.ClusterFound there) {
             firstNode.ifPresent(f -> f.clusterAt(there.address()));
+        } else if (input instanceof Input.MemberReached member) {
+            joining.memberReached(member.node());
         } else if (input instanceof Input.ConnectionAccepted) {
             firstNode.ifPresent(FirstNode::connectionAccepted);
         } else if (input instanceof Input.PromiseStored kept) {
@@ -548,6 +550,10 @@ public final class NodeMachine {
         context.emit(
                 new Effect.LogLine(Severity.INFO, "joined cluster=" + context.setup.cluster() + " id=" + clusterId));
         enterCluster(clusterId);
+        presence.addContacts(joining.members());
+        joining.members()
+                .forEach(largeCluster::pinged); // pings of the leader and the neighbours may overtake the admission
+
         if (!joining.members().isEmpty()) { // other new nodes may have no data either
             context.raft(new RaftInput.Reachable(joining.members()));
         }

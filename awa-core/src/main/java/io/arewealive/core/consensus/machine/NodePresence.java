@@ -1,6 +1,8 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.core.consensus.liveness.Transition;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.NodeConditions;
@@ -18,6 +20,7 @@ import io.arewealive.status.Severity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +34,7 @@ import java.util.function.Consumer;
  */
 final class NodePresence {
     private static final long LASTING_LOSS_MILLIS = 10_000;
+    private static final long MAX_STARTING_MILLIS = 60_000;
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
@@ -40,6 +44,10 @@ final class NodePresence {
     private Consumer<Transition> observationListener = transition -> {};
     private long transitionCount;
     private long membershipChangeCount;
+
+    /** The nodes that were heard last while this one was catching up. It has connections to them, but may not have their rows yet. */
+    private final Set<NodeId> contacts = BoundedMap.set(Ring.MAX_SMALL_CLUSTER);
+
     private Set<NodeId> reportedLost = Set.of();
     private boolean sendsHeartbeatsToAll;
     private OptionalLong catchUpIndex = OptionalLong.empty();
@@ -102,12 +110,22 @@ final class NodePresence {
         if (departedNodes.received(in.from(), in.incarnation())) {
             reportLostNodes();
         }
+        if (!context.caughtUp) {
+            addContacts(List.of(in.from()));
+        }
         boolean proof = in.message() instanceof Message.PingReply;
         context.liveness
                 .received(in.from(), in.incarnation(), proof, arrivalTime(in))
                 .forEach(this::stateChanged);
         if (suspectedNodes.contains(in.from()) && isHealthy(in.from())) {
             clearSuspicion(in.from());
+        }
+    }
+
+    /** Adds nodes from which this one may pull as long as it knows no others. */
+    void addContacts(List<NodeId> nodes) {
+        if (contacts.addAll(nodes) && context.isLargeCluster) {
+            reportReachable();
         }
     }
 
@@ -125,6 +143,8 @@ final class NodePresence {
     void factsReceived(NodeId from, NodeFacts facts) {
         if (context.state.table().find(from).isPresent()) {
             context.factsReceipts.put(from, new MachineContext.FactsReceipt(context.now.nanos(), context.lagOf(facts)));
+
+            context.liveness.setStarting(from, isStarting(from, facts));
             if (facts.differsFrom(context.facts.put(from, facts))) {
                 context.changed();
             }
@@ -132,6 +152,15 @@ final class NodePresence {
         if (context.raft.leader().filter(from::equals).isPresent()) {
             catchUpIndex = OptionalLong.of(facts.last());
         }
+    }
+
+    /** Returns whether an observer of a large cluster is catching up after its start. A false alarm there costs all nodes an event. */
+    private boolean isStarting(NodeId node, NodeFacts facts) {
+        return context.isLargeCluster
+                && context.raft.quorum()
+                && !facts.synced()
+                && facts.uptimeMillis() < MAX_STARTING_MILLIS
+                && !context.raft.membership().isVoter(node);
     }
 
     /**
@@ -289,13 +318,26 @@ final class NodePresence {
                 .isPresent();
     }
 
+    /** Selects the nodes of the view, and the running ones outside it: a node may have joined the cluster before the view. */
+    private void updateReceivers() {
+        Set<NodeId> receivers = new LinkedHashSet<>(context.otherNodes);
+        for (Peer peer : context.liveness.monitoredPeers()) {
+            if (peer.isExpected() || context.isPresumedRunning(peer)) {
+                receivers.add(peer.id());
+            }
+        }
+        context.allReceivers = List.copyOf(receivers);
+    }
+
     /** Reports to Raft from which nodes an observer may pull: the online ones among the voters and the monitored nodes. */
     void reportReachable() {
+        updateReceivers();
         Set<NodeId> online = new HashSet<>(context.raft.membership().voters());
         context.liveness.monitoredPeers().forEach(peer -> online.add(peer.id()));
         online.removeIf(node -> !context.liveness.isOnline(node));
         if (online.isEmpty()) {
-            online.addAll(context.otherNodes);
+            online.addAll(
+                    context.isLargeCluster && !context.caughtUp && !contacts.isEmpty() ? contacts : context.otherNodes);
         }
         if (context.inCluster) {
             context.raft(new RaftInput.Reachable(List.copyOf(online)));
@@ -320,6 +362,7 @@ final class NodePresence {
             addresses.addAll(context.formerAddresses);
         }
         context.liveness.monitor(monitored, context.now);
+        updateReceivers();
         membershipChangeCount++;
         context.factsReceipts.keySet().retainAll(monitored.keySet());
         context.facts.keySet().retainAll(monitored.keySet());

@@ -61,6 +61,9 @@ public sealed interface Input {
         }
     }
 
+    /** A node that belongs to a cluster has answered this one, which belongs to none. */
+    record MemberReached(NodeId node) implements Input {}
+
     /** A node's connection was closed. */
     record ConnectionClosed(NodeId node) implements Input {}
 

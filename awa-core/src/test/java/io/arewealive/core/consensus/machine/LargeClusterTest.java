@@ -13,6 +13,7 @@ import io.arewealive.core.consensus.step.LivenessTiming;
 import io.arewealive.event.EventStream;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Role;
@@ -70,6 +71,41 @@ class LargeClusterTest {
                         .forEach(subject -> assertEquals(
                                 Optional.empty(),
                                 cluster.status(viewer, subject).reportedBy())));
+    }
+
+    /** The new node has no table for four seconds, because its disk is slow. */
+    @ParameterizedTest
+    @ValueSource(ints = {10, 20})
+    void newNodeThatCatchesUpSlowlyIsNotSuspectedAndContactsFewNodes(int size) {
+        var cluster = new LargeCluster(size, size);
+        int newcomer = size + 1;
+        cluster.local.start(newcomer, false);
+        cluster.local.hangDisk(newcomer);
+        cluster.local.run(Duration.ofSeconds(4));
+        cluster.local.repairDisk(newcomer);
+        cluster.await(SECOND, List.of(newcomer), cluster.all(), ONLINE);
+
+        assertEquals(
+                List.of(),
+                cluster.stateChanges(cluster.all(), List.of(newcomer)).stream()
+                        .filter(event -> !event.contains("is online"))
+                        .toList());
+        assertTrue(
+                cluster.local.connectionCount(newcomer) <= 7, cluster.local.connectionCount(newcomer) + " connections");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, ONLINE", "7, OFFLINE"})
+    void nodeThatHasNotCaughtUpYetMayBeSilentForLonger(int seconds, NodeState shown) {
+        var cluster = new LargeCluster(10, seconds);
+        LocalCluster.Host newcomer = cluster.local.start(11, false);
+        cluster.local.hangDisk(11);
+        cluster.local.run(SECOND);
+
+        newcomer.frozen = true;
+        cluster.local.run(Duration.ofSeconds(seconds));
+
+        cluster.assertShown(cluster.all(), List.of(11), shown);
     }
 
     @Test

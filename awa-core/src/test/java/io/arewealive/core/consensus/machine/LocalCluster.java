@@ -107,7 +107,9 @@ final class LocalCluster {
     /** The connections, in both directions. One exists as soon as either node has sent a message to the other. */
     private final Set<Link> connections = new HashSet<>();
 
-    private boolean postponesViews;
+    /** Whether changes of the network lead to no new views. */
+    boolean postponesViews;
+
     private final Map<Link, Long> lastArrival = new HashMap<>();
     private final PriorityQueue<QueuedInput> queue = new PriorityQueue<>();
     private final PriorityQueue<TimedAction> actions = new PriorityQueue<>();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 final class LargeClusterBenchmark {
 
-    private static final int START_BATCH_SIZE = 4;
+    
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int SETTLE_MILLIS = 20_000;
@@ -44,13 +44,14 @@ final class LargeClusterBenchmark {
             throws IOException, InterruptedException {
         servers.get(0).start("--first");
         servers.get(0).connect();
-        for (int i = 1; i < servers.size(); i++) {
-            servers.get(i).start("--join", servers.get(0).address());
-            if (i % START_BATCH_SIZE == 0) {
-                servers.get(i).awaitServing(); // a small machine cannot start many JVMs at once
-            }
-        }
-        long begin = System.nanoTime();
+        int batchSize = Runtime.getRuntime().availableProcessors();
+ for (int i = 1; i < servers.size(); i++) {
+ if ((i - 1) % batchSize == 0 && i > 1) {
+ servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
+ }
+ servers.get(i).start("--join", servers.get(0).address());
+ }
+long begin = System.nanoTime();
         List<AwaServerProcess> observers =
                 List.of(servers.get(0), servers.get(servers.size() / 2), servers.get(servers.size() - 1));
         for (AwaServerProcess observer : observers.subList(1, 3)) {
@@ -128,7 +129,7 @@ final class LargeClusterBenchmark {
 
     private void measureSerf(int size, String label) throws IOException, InterruptedException {
         try (var serf = new SerfCluster(context.createDirectory("serf-" + size))) {
-            serf.start(size);
+            context.report().addPeerResult(label + MeasurementNames.CLUSTER_FORMATION, "ms", SERF, List.of(serf.start(size)));
             List<RecordedProcess> agents = serf.agents();
             Resources used =
                     measureResources(agents.stream().map(RecordedProcess::pid).toList());

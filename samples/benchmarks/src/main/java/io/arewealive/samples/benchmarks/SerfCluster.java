@@ -26,8 +26,9 @@ final class SerfCluster implements AutoCloseable {
      * Starts the agents, named {@code n1}, {@code n2} and so on, and waits until the first one lists them all.
      *
      * @param options further options of each agent
+     * @return the milliseconds from the last start until then
      */
-    void start(int size, String... options) throws IOException {
+    double start(int size, String... options) throws IOException { long lastStart = 0;
         for (int i = 1; i <= size; i++) {
             List<String> command = new ArrayList<>(List.of(
                     PROGRAM.toString(),
@@ -40,11 +41,9 @@ final class SerfCluster implements AutoCloseable {
                 command.add("-join=" + firstAddress);
             }
             agents.add(RecordedProcess.start("n" + i, directory.resolve("n" + i), command));
-            int expected = i;
+            lastStart = System.nanoTime(); int expected = i;
             if (i == 1 || i == size || i % START_BATCH_SIZE == 0) { // an agent that cannot join exits
-                Wait.until(expected + " Serf agents", POLL_INTERVAL, () -> members() == expected);
-            }
-        }
+                Wait.until(expected + " Serf agents", POLL_INTERVAL, () -> members() == expected); } } return Wait.millis(lastStart, System.nanoTime());
     }
 
     List<RecordedProcess> agents() {
