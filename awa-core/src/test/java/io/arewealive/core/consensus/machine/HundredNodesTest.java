@@ -22,6 +22,12 @@ class HundredNodesTest {
     }
 
     @Tag("long")
+    @Test
+    void threeTiersOfObserversRestCheaplyAndFindAllFailures() {
+        assertRestAndFaults(new LargeCluster(300, 1));
+    }
+
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {50, 100, 200})
     void partitionIsShownOnBothSides(int size) {

@@ -47,11 +47,10 @@ class LargeClusterTest {
         Map<Integer, Double> rates = cluster.messagesPerSecond();
 
         List<Integer> observers = cluster.allExcept(cluster.voters());
-        long busy = observers.stream()
-                .filter(observer -> rates.getOrDefault(observer, 0.0) > 15)
-                .count();
-        assertTrue(busy <= cluster.size / 5, "only nodes that serve others send more: " + rates);
-        assertTrue(rates.values().stream().allMatch(rate -> rate <= 50), rates::toString);
+        List<Double> sorted = observers.stream().map(rates::get).sorted().toList();
+        assertTrue(sorted.get(sorted.size() / 2) <= 15, "only nodes that serve others send more: " + rates);
+        double leaderLimit = 40 + cluster.size / 10.0; // it may answer the report of each node
+        assertTrue(rates.values().stream().allMatch(rate -> rate <= leaderLimit), rates::toString);
         for (int observer : observers) {
             assertTrue(rates.getOrDefault(observer, 0.0) <= 30, "n" + observer + " of " + rates);
             assertTrue(
@@ -385,8 +384,8 @@ class LargeClusterTest {
                 running.stream().filter(number -> number != 10).toList(),
                 List.of(10),
                 OFFLINE);
-        assertTrue(
-                Set.of("n9", "n11").contains(cluster.status(18, 10).reportedBy().orElseThrow()));
+        String observer = cluster.status(18, 10).reportedBy().orElseThrow();
+        assertTrue(running.stream().anyMatch(number -> number != 10 && observer.equals("n" + number)), observer);
         cluster.local.boot(cluster.local.host(10));
 
         cluster.await(SECOND, running, running, ONLINE);

@@ -635,6 +635,9 @@ final class LocalCluster {
                 inputs.forEach(input -> queue.add(new QueuedInput(nanos + 1_000_000, ++lastNumber, host.id, input)));
                 continue;
             }
+            if (inputs.isEmpty() && host.nextStepNanos > nanos) {
+                continue;
+            }
             inputs.forEach(input -> host.mailbox.add(withArrivalTime(input)));
             boolean canDefer = host.machine.orElseThrow().canDeferInputs();
             if (host.nextStepNanos <= nanos
