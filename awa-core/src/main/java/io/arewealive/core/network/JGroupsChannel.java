@@ -253,11 +253,8 @@ public final class JGroupsChannel implements Channel {
             if (frame.clusterId().equals(NO_CLUSTER)
                     && hasCluster()
                     && addressBook.isSecondProcess(from, frame.from())) {
-                link.send(
-                        from,
-                        encode(
-                                true,
-                                Bytes.EMPTY)); // it learns of the cluster, but must not take the place of the member
+                // It learns of the cluster, but must not take the place of the member.
+                link.send(from, encode(true, Bytes.EMPTY));
                 return;
             }
             boolean named = addressBook.learn(new NodeAddress(from, frame.from(), frame.incarnation()));

@@ -41,6 +41,7 @@ final class Joining {
     private List<NodeId> candidates = new ArrayList<>();
     private Optional<NodeId> askedNode = Optional.empty();
     private long nextNanos;
+    private long lastReachedNanos;
     private Optional<String> obstacle = Optional.empty();
     private boolean adopting;
 
@@ -72,6 +73,7 @@ final class Joining {
      */
     void memberReached(NodeId member) {
         if (!context.view.contains(member)) {
+            lastReachedNanos = context.now.nanos();
             if (outsideView.putIfAbsent(member, context.now.nanos() + VIEW_WAIT_NANOS) == null) {
                 context.changedNow();
             }
@@ -85,9 +87,9 @@ final class Joining {
         }
     }
 
-    /** Returns whether a member has answered that is not in the view. */
+    /** Returns whether a member that is not in the view has answered recently. */
     boolean hasReachedMember() {
-        return !outsideView.isEmpty();
+        return !outsideView.isEmpty() && context.now.nanos() - lastReachedNanos < 2 * REFUSED_RETRY_NANOS;
     }
 
     /** Returns the nodes known to be in the cluster. */

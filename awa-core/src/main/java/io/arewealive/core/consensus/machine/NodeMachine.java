@@ -551,9 +551,8 @@ public final class NodeMachine {
                 new Effect.LogLine(Severity.INFO, "joined cluster=" + context.setup.cluster() + " id=" + clusterId));
         enterCluster(clusterId);
         presence.addContacts(joining.members());
-        joining.members()
-                .forEach(largeCluster::pinged); // pings of the leader and the neighbours may overtake the admission
-
+        // The pings of the leader and the neighbours may have overtaken the admission.
+        joining.members().forEach(largeCluster::pinged);
         if (!joining.members().isEmpty()) { // other new nodes may have no data either
             context.raft(new RaftInput.Reachable(joining.members()));
         }

@@ -25,6 +25,12 @@ final class RedundancyReport {
     /** Returns the hint; empty if the cluster survives the loss of any single node, and while it has another problem or the voters are changing. */
     Optional<Problem> hint() {
         Membership membership = context.raft.membership();
+        if (membership.voters().size() == 2 && membership.outgoing().size() == 1) {
+            String former = context.nameOf(membership.outgoing().first());
+            return hint(
+                    "the loss of " + former + " would stop all writes: the second node is just becoming a voter",
+                    "wait a moment");
+        }
         if (membership.isJoint() || membership.voters().isEmpty() || !context.raft.quorum()) {
             return Optional.empty();
         }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -81,7 +82,7 @@ final class SnapshotPublisher {
                 ? Optional.of(new FullBuild(
                         snapshot,
                         context.now.nanos(),
-                        Set.copyOf(context.liveness.monitoredNodes()),
+                        new TreeSet<>(context.liveness.monitoredNodes()),
                         changingRows(snapshot.status())))
                 : Optional.empty();
         return snapshot;

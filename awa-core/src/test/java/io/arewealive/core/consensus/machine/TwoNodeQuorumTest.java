@@ -22,6 +22,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes with a tie-breaker outside of the cluster. */
 @Tag("C18")
@@ -255,9 +257,10 @@ class TwoNodeQuorumTest {
     }
 
     /** As in services that embed AWA. */
-    @Test
-    void eitherOfTwoEphemeralNodesMayStopOrCrash() {
-        var services = new LocalCluster(3);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void eitherOfTwoEphemeralNodesMayStopOrCrash(int seed) {
+        var services = new LocalCluster(seed);
         var serviceTieBreaker = new SimTieBreaker(4);
         services.witness = Optional.of(serviceTieBreaker);
         services.start(node(1, Lifetime.EPHEMERAL), true);
