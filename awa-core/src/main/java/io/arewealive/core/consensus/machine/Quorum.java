@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.node.NodeId;
 import java.util.ArrayList;
@@ -51,13 +52,13 @@ final class Quorum {
             return "no leader: " + reachable(voters).size() + " of " + voters.size()
                     + " voters can be reached, but none is the leader yet; nothing was written, try again in a moment";
         }
-        return describeMissing(voters) + "; nothing was written. Start them or repair the network, then try again";
+        return describeMissing() + "; nothing was written. Start them or repair the network, then try again";
     }
 
     /** Returns what is missing, for the status. */
     String describe() {
         Set<NodeId> voters = context.raft.membership().voters();
-        return voters.isEmpty() ? "this node has not joined a cluster yet" : describeMissing(voters);
+        return voters.isEmpty() ? "this node has not joined a cluster yet" : describeMissing();
     }
 
     /** Returns what is missing and what to do, for a client whose read failed. */
@@ -65,7 +66,7 @@ final class Quorum {
         Set<NodeId> voters = context.raft.membership().voters();
         return voters.isEmpty()
                 ? "this node has not joined a cluster yet; try again when it has"
-                : describeMissing(voters) + ". Start them or repair the network, or read the local copy";
+                : describeMissing() + ". Start them or repair the network, or read the local copy";
     }
 
     /** Returns the explanation for a client if only this node takes no part in decisions, while others may. */
@@ -75,7 +76,12 @@ final class Quorum {
                 : Optional.empty();
     }
 
-    private String describeMissing(Set<NodeId> voters) {
+    /** Describes the voters that lack a majority. During a change of voters, these may be the previous ones. */
+    private String describeMissing() {
+        Membership membership = context.raft.membership();
+        Set<NodeId> voters = membership.isJoint() && !isMajority(membership.outgoing())
+                ? membership.outgoing()
+                : membership.voters();
         List<NodeId> reachable = reachable(voters);
         List<String> missing = voters.stream()
                 .filter(id -> !reachable.contains(id))

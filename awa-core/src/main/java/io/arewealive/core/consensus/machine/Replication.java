@@ -245,7 +245,7 @@ final class Replication {
             linearReads.confirmed(confirmed);
         } else if (effect instanceof RaftEffect.MembershipChanged) {
             duties.recordStarts();
-            context.changedNow();
+            context.changed();
         } else if (effect instanceof RaftEffect.Halted halted) {
             halted(halted.reason());
         } else {

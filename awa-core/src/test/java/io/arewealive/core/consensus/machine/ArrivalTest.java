@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.nodetable.TableEdit;
+import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.node.Lifetime;
@@ -63,6 +64,23 @@ class ArrivalTest {
         cluster.settle(Duration.ofMillis(1_500), 1, 2, 3, 4, 5, 6, 7, 8);
 
         assertEquals(8, cluster.host(1).snapshot().status().nodes().size());
+    }
+
+    @Test
+    void lossOfTheOnlyVoterDuringAChangeOfVotersIsExplained() {
+        cluster.start(1, true);
+        cluster.start(2, false);
+        cluster.start(3, false);
+        cluster.runUntil(
+                SOON,
+                "a joint membership",
+                () -> cluster.entries(2).stream().anyMatch(entry -> entry.kind() == Entry.Kind.MEMBERSHIP));
+
+        cluster.kill(1);
+        cluster.run(SOON);
+
+        String message = cluster.host(2).snapshot().status().problems().get(0).message();
+        assertEquals("no quorum: 0 of 1 voters can be reached, 1 are needed; missing: n1", message);
     }
 
     /** The service unit still starts the node with {@code --first}, and the other nodes contact it while it waits. */
