@@ -49,7 +49,12 @@ class RingTest {
     }
 
     private static Ring.Presence presence(char letter) {
-        return Ring.Presence.values()["hpla".indexOf(letter)];
+        return switch (letter) {
+            case 'h' -> Ring.Presence.HEARD;
+            case 'p' -> Ring.Presence.PRESUMED;
+            case 'l' -> Ring.Presence.JUST_LOST;
+            default -> Ring.Presence.ABSENT;
+        };
     }
 
     private static NodeId id(int number) {
