@@ -126,8 +126,8 @@ class LargeClusterTest {
         assertEquals(OptionalLong.of(0), distant.lag());
         assertEquals(Optional.of("0"), distant.software());
         assertEquals(
-                cluster.status(18, 18).uptimeSeconds().orElseThrow(),
-                distant.uptimeSeconds().orElseThrow(),
+                (double) cluster.status(18, 18).uptimeSeconds().orElseThrow(),
+                (double) distant.uptimeSeconds().orElseThrow(),
                 7.0);
         assertEquals(List.of(), cluster.local.host(10).snapshot().status().problems());
     }
