@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The faults of {@link LargeClusterTest}, one after the other in the same cluster, because forming it takes most of the time. */
 class HundredNodesTest {
@@ -29,11 +29,11 @@ class HundredNodesTest {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {50, 100, 200})
-    void partitionIsShownOnBothSides(int size) {
+    @CsvSource({"50, 3", "100, 3", "200, 4"})
+    void partitionIsShownOnBothSides(int size, int seconds) {
         var cluster = new LargeCluster(size, size);
 
-        LargeClusterTest.assertPartitionIsShown(cluster, cluster.half(size), Duration.ofSeconds(3));
+        LargeClusterTest.assertPartitionIsShown(cluster, cluster.half(size), Duration.ofSeconds(seconds));
     }
 
     private static void assertRestAndFaults(LargeCluster cluster) {

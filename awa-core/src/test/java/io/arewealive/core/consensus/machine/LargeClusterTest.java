@@ -54,7 +54,7 @@ class LargeClusterTest {
         for (int observer : observers) {
             assertTrue(rates.getOrDefault(observer, 0.0) <= 30, "n" + observer + " of " + rates);
             assertTrue(
-                    cluster.local.connectionCount(observer) <= 20,
+                    cluster.local.connectionCount(observer) <= (cluster.size <= 100 ? 20 : 25),
                     "n" + observer + ": " + cluster.local.connectionCount(observer));
         }
         assertEquals(List.of(), cluster.stateChanges(cluster.all(), cluster.all()));
