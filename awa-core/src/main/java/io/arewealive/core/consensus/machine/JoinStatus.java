@@ -150,7 +150,8 @@ final class JoinStatus {
         return context.setup.arrival().discovery().isPresent();
     }
 
-    private boolean isAlone() {
+    /** Returns whether this node hears no other one, in the view or outside it. */
+    boolean isAlone() {
         return context.view.size() <= 1
                 && (context.inCluster ? context.liveness.in(NodeState.ONLINE).isEmpty() : !joining.hasReachedMember());
     }

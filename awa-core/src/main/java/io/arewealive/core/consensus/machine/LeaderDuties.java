@@ -129,7 +129,7 @@ final class LeaderDuties {
         }
         offlineSince.keySet().removeIf(id -> context.state.table().find(id).isEmpty());
         silentSince.keySet().removeIf(id -> context.state.table().find(id).isEmpty());
-        boolean hasName = context.state.table().find(context.self()).isPresent();
+        boolean hasName = context.isInTable();
         if (announcedTerm != context.raft.term() && hasName) {
             announcedTerm = context.raft.term();
             submit(new Command.Elected(context.self(), announcedTerm));

@@ -236,6 +236,11 @@ final class MachineContext {
         return setup.self().id();
     }
 
+    /** Returns whether this node's copy of the node table contains its own row. */
+    boolean isInTable() {
+        return state.table().find(self()).isPresent();
+    }
+
     boolean isLeader() {
         return raft.leader().filter(self()::equals).isPresent() && raft.role() == RaftRole.LEADER;
     }

@@ -92,7 +92,7 @@ final class Neighbours {
 
     /** Determines whether the cluster is large. */
     void updateSize() {
-        boolean isMember = context.state.table().find(context.self()).isPresent();
+        boolean isMember = context.isInTable();
         int running = isMember ? 1 : context.view.size();
         boolean needsAll = context.monitorsAllNodes;
         for (Peer peer : context.liveness.peers()) {
@@ -123,9 +123,10 @@ final class Neighbours {
         lostNanos.values().removeIf(since -> now - since > RECENT_LOSS_SUSPECTS * suspect);
         removeExpiredSubscriptions();
 
-        boolean hasPlace =
-                context.state.table().find(context.self()).isPresent(); // a new node passes through earlier tables
-        ring = hasPlace ? Ring.neighbours(context.self(), context.liveness.nodes(), this::presence) : Set.of();
+        // A new node passes through earlier tables, in which it has no neighbours.
+        ring = context.isInTable()
+                ? Ring.neighbours(context.self(), context.liveness.nodes(), this::presence)
+                : Set.of();
         Set<NodeId> monitored = new TreeSet<>(context.isLargeCluster ? ring : context.liveness.nodes());
         monitored.addAll(disputed);
         monitored.addAll(examined);

@@ -372,9 +372,7 @@ public final class NodeMachine {
         if (appliedSettings.filter(agreed::equals).isPresent()) {
             return;
         }
-        boolean isIn = !agreed.values().isEmpty()
-                || (context.isSynced()
-                        && context.state.table().find(context.self()).isPresent());
+        boolean isIn = !agreed.values().isEmpty() || (context.isSynced() && context.isInTable());
         if (isIn) {
             appliedSettings = Optional.of(agreed);
             context.tuning = context.setup.underCluster().apply(agreed.values());

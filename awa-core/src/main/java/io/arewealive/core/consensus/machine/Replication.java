@@ -270,10 +270,12 @@ final class Replication {
             context.tableChanged();
         }
         ownRowUpdates.applied(applied);
+        boolean affectsOnlyLeases =
+                !applied.leases().isEmpty() && applied.changes().isEmpty();
         if (!applied.events().isEmpty()) {
             context.changedNow();
-        } else if (applied.leases().isEmpty() || !applied.changes().isEmpty()) {
-            context.changed(); // a mere renewal is not worth an earlier snapshot
+        } else if (!affectsOnlyLeases) {
+            context.changed(); // publishes the new log position within the normal interval
         }
     }
 

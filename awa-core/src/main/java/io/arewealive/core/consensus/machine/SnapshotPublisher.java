@@ -104,8 +104,7 @@ final class SnapshotPublisher {
     }
 
     private NodeSnapshot snapshot(ClusterStatus status, NodeSnapshot.LogSummary log) {
-        boolean joined =
-                context.isSynced() && context.state.table().find(context.self()).isPresent();
+        boolean joined = context.isSynced() && context.isInTable();
         return new NodeSnapshot(
                 status,
                 context.state.table().view(),

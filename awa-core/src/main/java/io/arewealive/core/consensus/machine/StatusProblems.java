@@ -168,7 +168,7 @@ final class StatusProblems {
         if (!context.inCluster) {
             return;
         }
-        if (!early && isAlone()) {
+        if (!early && joinStatus.isAlone() && expectsOthers()) {
             found.add(ownMismatch()
                     .orElseGet(() -> new Problem(
                             Severity.WARNING,
@@ -205,11 +205,9 @@ final class StatusProblems {
         }
     }
 
-    private boolean isAlone() {
-        return context.view.size() <= 1
-                && context.liveness.in(NodeState.ONLINE).isEmpty()
-                && (!context.setup.join().isEmpty()
-                        || context.liveness.peers().stream().anyMatch(this::isExpected));
+    private boolean expectsOthers() {
+        return !context.setup.join().isEmpty()
+                || context.liveness.peers().stream().anyMatch(this::isExpected);
     }
 
     /** Returns a problem if this node is isolated and its own keys or cluster name are probably wrong. */

@@ -138,10 +138,10 @@ final class LeaderTerm {
                     .values()
                     .removeIf(node -> node.knowsCommitted(replica.log.membershipIndex())
                             || replica.now - node.lastResponseNanos() > 2 * replica.timingNanos.electionMax());
-            observers.forgetBefore(replica.now
-                    - 2
-                            * replica.timingNanos.positionInterval(
-                                    !replica.membership().needsObserverCopies()));
+            long interval = replica.membership().needsObserverCopies()
+                    ? replica.timingNanos.positionInterval()
+                    : replica.timingNanos.longPositionInterval();
+            observers.forgetBefore(replica.now - 2 * interval);
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 final class PullServer {
 
     /** The number of routine entries from which idle pulls receive them. It is well below the lag that a new voter may have. */
-    static final int MAX_WITHHELD = 32;
+    private static final int MAX_WITHHELD = 32;
 
     private static final int MAX_WAITING = 4096;
 

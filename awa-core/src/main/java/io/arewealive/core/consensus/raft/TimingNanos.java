@@ -52,8 +52,13 @@ record TimingNanos(long heartbeat, long electionMin, long electionMax, long jitt
     }
 
     /** Returns how often an observer repeats its position for the leader. */
-    long positionInterval(boolean hasPreferredUpstream) {
-        return hasPreferredUpstream ? 15 * electionMax : pullTimeout() + electionMin;
+    long positionInterval() {
+        return pullTimeout() + electionMin;
+    }
+
+    /** Returns the same for an observer that pulls from a preferred node. There are many of them. */
+    long longPositionInterval() {
+        return 15 * electionMax;
     }
 
     private static long between(long min, long max, RandomGenerator random) {
