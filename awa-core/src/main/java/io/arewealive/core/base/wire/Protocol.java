@@ -25,8 +25,11 @@ public final class Protocol {
     /** From this version on, observers of a large cluster pull the log from each other, and receive renewals of leases in batches. */
     public static final int IDLE_PULLS = 5;
 
+    /** From this version on, most renewals of the leases of leaderships are not written to the log. */
+    public static final int KEEP_ALIVES = 6;
+
     /** The version of this software. */
-    public static final int VERSION = 5;
+    public static final int VERSION = 6;
 
     private Protocol() {}
 }

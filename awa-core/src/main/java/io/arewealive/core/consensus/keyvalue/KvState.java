@@ -33,6 +33,9 @@ public final class KvState implements KvView {
     /** Maximum number of active leases. */
     public static final int MAX_LEASES = 10_000;
 
+    /** The directory below {@code awa/} with the records of the holders of leaderships. */
+    public static final String LEADERSHIPS = "leadership/";
+
     /** Maximum size of the keys below {@code awa/}, in bytes. Sufficient for thousands of small records. */
     static final long MAX_OWN_BYTES = 8 << 20;
 
@@ -360,6 +363,13 @@ public final class KvState implements KvView {
     /** Returns the current term of a lease, from which the leader calculates its expiry; empty if the lease does not exist. */
     public Optional<Term> term(long number) {
         return Optional.ofNullable(leases.get(number)).map(lease -> new Term(number, lease.millis, lease.renewals()));
+    }
+
+    /** Returns whether the record of the holder of a leadership is bound to a lease. */
+    public boolean holdsLeadership(long number) {
+        Lease lease = leases.get(number);
+        String key = lease == null ? null : lease.keys.ceiling(KvKeys.OWN + LEADERSHIPS);
+        return key != null && key.startsWith(KvKeys.OWN + LEADERSHIPS);
     }
 
     /** Returns the current terms of all leases. */

@@ -4,9 +4,13 @@ import io.arewealive.core.consensus.keyvalue.KvState.Term;
 import io.arewealive.core.consensus.state.ClusterState.Applied;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.consensus.step.LeaseMessage;
+import io.arewealive.node.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,6 +24,9 @@ import java.util.TreeSet;
  * lease could be renewed, does a new leader restart all leases with their full duration. The expiry is a command in the log, which has no effect
  * if a renewal precedes it.
  *
+ * <p>Only the leader knows of {@linkplain LeaseKeepAlives keep-alives}. Its successor counts the leases of leaderships from the latest time at which
+ * one can have been confirmed.
+ *
  * <p>Called from the node's loop only.
  */
 final class LeaseExpiry {
@@ -28,11 +35,23 @@ final class LeaseExpiry {
     private static final long COMMAND_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
     private static final int MAX_PER_STEP = 500;
 
-    private record Due(long atNanos, long lease, long renewals) {}
+    /**
+     * When a lease expires.
+     *
+     * @param appliedNanos when its grant or its latest renewal in the log was applied
+     * @param isExpiring whether its expiry has been submitted, so that only a renewal in the log can prevent it
+     */
+    private record Due(long atNanos, long lease, long renewals, long appliedNanos, boolean isExpiring) {
+
+        Due notBefore(long nanos) {
+            return new Due(Math.max(atNanos, nanos), lease, renewals, appliedNanos, isExpiring);
+        }
+    }
 
     private final MachineContext context;
     private final CommandSubmissions submissions;
     private final LeaderDuties duties;
+    private final LeaderSilences silences;
     private final Map<Long, Due> byLease = new HashMap<>();
     private final TreeSet<Due> byTime =
             new TreeSet<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::lease));
@@ -44,6 +63,7 @@ final class LeaseExpiry {
         this.context = context;
         this.submissions = submissions;
         this.duties = duties;
+        this.silences = new LeaderSilences(context);
     }
 
     /** Restarts the time of leases that an applied command has granted or renewed. */
@@ -52,17 +72,48 @@ final class LeaseExpiry {
     }
 
     private void startTimer(Long lease) {
-        cancel(lease);
-        context.state.kv().term(lease).ifPresent(this::startTimer);
+        context.state.kv().term(lease).ifPresentOrElse(this::startTimer, () -> cancel(lease));
     }
 
     private void startTimer(Term term) {
-        long nanos =
-                Duration.ofMillis(term.millis() + term.millis() / DRIFT_DIVISOR).toNanos();
-        schedule(new Due(context.now.nanos() + nanos, term.lease(), term.renewals()));
+        long now = context.now.nanos();
+        schedule(new Due(now + durationNanos(term), term.lease(), term.renewals(), now, false));
+    }
+
+    private static long durationNanos(Term term) {
+        return withDrift(Duration.ofMillis(term.millis()).toNanos());
+    }
+
+    private static long withDrift(long nanos) {
+        return nanos + nanos / DRIFT_DIVISOR;
+    }
+
+    /** Restarts the time of leases for a keep-alive. Returns false, and changes nothing, if one of them has ended or is about to. */
+    boolean restart(List<Long> leases) {
+        List<Due> restarted = new ArrayList<>();
+        for (long lease : leases) {
+            Due due = byLease.get(lease);
+            Optional<Term> term = context.state.kv().term(lease);
+            if (!isLeader
+                    || due == null
+                    || due.isExpiring()
+                    || term.isEmpty()
+                    || !context.state.kv().holdsLeadership(lease)) {
+                return false;
+            }
+            restarted.add(due.notBefore(context.now.nanos() + durationNanos(term.get())));
+        }
+        restarted.forEach(this::schedule);
+        return true;
+    }
+
+    /** Handles the report that precedes a vote for this node. */
+    void silenceReported(NodeId voter, LeaseMessage.LeaderSilence silence) {
+        silences.reported(voter, silence);
     }
 
     private void schedule(Due due) {
+        cancel(due.lease());
         byLease.put(due.lease(), due);
         byTime.add(due);
     }
@@ -98,14 +149,21 @@ final class LeaseExpiry {
         Map<Long, Due> before = wasRenewalPossible() ? Map.copyOf(byLease) : Map.of();
         byLease.clear();
         byTime.clear();
+        long lastKeepAlive = silences.lastKeepAliveNanos();
         for (Term term : context.state.kv().terms()) {
             Due due = before.get(term.lease());
             if (due != null && due.renewals() == term.renewals()) {
-                schedule(due);
+                schedule(context.state.kv().holdsLeadership(term.lease()) ? keptAlive(due, term, lastKeepAlive) : due);
             } else {
                 startTimer(term);
             }
         }
+    }
+
+    /** Returns the expiry of a lease that an earlier leader may have kept alive until the given time. */
+    private static Due keptAlive(Due due, Term term, long untilNanos) {
+        long latest = due.appliedNanos() + withDrift(LeaseKeepAlives.MAX_UNLOGGED_NANOS);
+        return due.notBefore(Math.min(untilNanos, latest) + durationNanos(term));
     }
 
     /** Returns whether leases could be renewed all the time, except for no longer than an election takes. */
@@ -130,7 +188,9 @@ final class LeaseExpiry {
         schedule(new Due(
                 context.now.nanos() + 2 * COMMAND_TIMEOUT_NANOS,
                 due.lease(),
-                due.renewals())); // retries if the command is lost
+                due.renewals(),
+                due.appliedNanos(),
+                true)); // retries if the command is lost
     }
 
     long deadlineNanos() {

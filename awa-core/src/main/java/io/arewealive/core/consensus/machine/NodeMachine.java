@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.LeaseMessage;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
@@ -63,6 +64,7 @@ public final class NodeMachine {
     private final Replication replication;
     private final LinearReads linearReads;
     private final LeaseExpiry leaseExpiry;
+    private final LeaseKeepAlives keepAlives;
     private final LogNotices logNotices;
     private final Epochs epochs;
 
@@ -114,12 +116,20 @@ public final class NodeMachine {
         this.ownRowUpdates = new OwnRowUpdates(context, submissions, duties, problems);
         this.linearReads = new LinearReads(context, quorum);
         this.leaseExpiry = new LeaseExpiry(context, submissions, duties);
+        this.keepAlives = new LeaseKeepAlives(context, submissions, leaseExpiry);
         this.replication = new Replication(
                 context,
                 raft,
                 recovered,
                 new Replication.Parts(
-                        submissions, linearReads, leaseExpiry, duties, ownRowUpdates, problems, databaseUpdates));
+                        submissions,
+                        linearReads,
+                        leaseExpiry,
+                        keepAlives,
+                        duties,
+                        ownRowUpdates,
+                        problems,
+                        databaseUpdates));
         this.discovery =
                 setup.arrival().discovery().map(given -> new DatabaseDiscovery(context, given, replication, random));
         this.logNotices = new LogNotices(context, quorum);
@@ -173,6 +183,7 @@ public final class NodeMachine {
         ownRowUpdates.tick();
         gracefulLeave.tick();
         leaseExpiry.tick();
+        keepAlives.tick();
         submissions.tick();
         linearReads.tick();
         statusPolling.tick();
@@ -232,7 +243,7 @@ public final class NodeMachine {
         deadline = Math.min(deadline, Math.min(joinDeadlineNanos(), gracefulLeave.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(linearReads.deadlineNanos(), leaseExpiry.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(presence.deadlineNanos(), databaseUpdates.deadlineNanos()));
-        deadline = Math.min(deadline, deferrableDeadlineNanos() + slackNanos());
+        deadline = Math.min(deadline, Math.min(keepAlives.deadlineNanos(), deferrableDeadlineNanos() + slackNanos()));
         deadline = Math.min(deadline, Math.min(twoNodeQuorum.deadlineNanos(), largeCluster.deadlineNanos()));
         deadline = Math.min(
                 deadline, discovery.map(DatabaseDiscovery::deadlineNanos).orElse(Long.MAX_VALUE));
@@ -339,7 +350,9 @@ public final class NodeMachine {
     }
 
     private void handleRequest(Input input) {
-        if (input instanceof Input.Submit submit) {
+        if (input instanceof Input.Submit renewal && keepAlives.handles(renewal)) {
+            keepAlives.renew(renewal);
+        } else if (input instanceof Input.Submit submit) {
             submissions.submit(submit);
         } else if (input instanceof Input.ReadKey read) {
             linearReads.read(read.token(), read, read.timeoutNanos());
@@ -441,6 +454,7 @@ public final class NodeMachine {
         replication.resetForEpoch(raft);
         submissions.startOver();
         linearReads.resetForEpoch();
+        keepAlives.resetForEpoch();
         duties.resetForEpoch();
         staleVoters.resetForEpoch();
         twoNodeQuorum.resetForEpoch();
@@ -478,6 +492,8 @@ public final class NodeMachine {
             submissions.received(from, submit.command());
         } else if (message instanceof Message.SubmitReply submitted) {
             submissions.answered(from, submitted);
+        } else if (message instanceof LeaseMessage lease) {
+            keepAlives.received(from, lease);
         } else if (message instanceof Message.ReadIndexRequest read) {
             linearReads.asked(from, read.number());
         } else if (message instanceof Message.ReadIndexReply at) {

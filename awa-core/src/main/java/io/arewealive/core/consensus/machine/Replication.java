@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.raft.RaftCodec;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftMachine;
+import io.arewealive.core.consensus.raft.RaftMessage;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
 import io.arewealive.core.consensus.state.ClusterState;
@@ -36,6 +37,7 @@ final class Replication {
     private final CommandSubmissions submissions;
     private final LinearReads linearReads;
     private final LeaseExpiry leaseExpiry;
+    private final LeaseKeepAlives keepAlives;
     private final LeaderDuties duties;
     private final OwnRowUpdates ownRowUpdates;
     private final StatusProblems problems;
@@ -54,6 +56,7 @@ final class Replication {
             CommandSubmissions submissions,
             LinearReads linearReads,
             LeaseExpiry leaseExpiry,
+            LeaseKeepAlives keepAlives,
             LeaderDuties duties,
             OwnRowUpdates ownRowUpdates,
             StatusProblems problems,
@@ -64,6 +67,7 @@ final class Replication {
         this.submissions = parts.submissions();
         this.linearReads = parts.linearReads();
         this.leaseExpiry = parts.leaseExpiry();
+        this.keepAlives = parts.keepAlives();
         this.duties = parts.duties();
         this.ownRowUpdates = parts.ownRowUpdates();
         this.problems = parts.problems();
@@ -225,7 +229,7 @@ final class Replication {
             diskStallDetector.submitted(persist.sequence());
             context.emit(new Effect.PersistSnapshot(persist));
         } else if (effect instanceof RaftEffect.Send send) {
-            context.send(send.to(), new Message.Raft(send.message()));
+            send(send);
         } else if (effect instanceof RaftEffect.SendSnapshotChunk chunk) {
             context.emit(new Effect.SendSnapshotChunk(chunk));
         } else if (effect instanceof RaftEffect.Apply apply) {
@@ -236,13 +240,17 @@ final class Replication {
             submissions.accepted(accepted);
             duties.voterChangeDecided(accepted.token());
         } else if (effect instanceof RaftEffect.Dropped dropped) {
-            if (!linearReads.dropped(dropped) && !submissions.dropped(dropped)) {
+            if (!keepAlives.readEnded(dropped.token(), false)
+                    && !linearReads.dropped(dropped)
+                    && !submissions.dropped(dropped)) {
                 duties.voterChangeDropped(dropped);
             }
         } else if (effect instanceof RaftEffect.RoleChanged) {
             roleChanged();
         } else if (effect instanceof RaftEffect.ReadReady confirmed) {
-            linearReads.confirmed(confirmed);
+            if (!keepAlives.readEnded(confirmed.token(), true)) {
+                linearReads.confirmed(confirmed);
+            }
         } else if (effect instanceof RaftEffect.MembershipChanged) {
             duties.recordStarts();
             context.changed();
@@ -251,6 +259,13 @@ final class Replication {
         } else {
             throw new AssertionError("unhandled " + effect);
         }
+    }
+
+    private void send(RaftEffect.Send send) {
+        if (send.message() instanceof RaftMessage.VoteReply vote && vote.granted()) {
+            context.send(send.to(), LeaderSilences.report(context, vote.term()));
+        }
+        context.send(send.to(), new Message.Raft(send.message()));
     }
 
     private void apply(Entry entry) {
@@ -265,6 +280,7 @@ final class Replication {
         }
         applied.changes().forEach(change -> context.emit(new Effect.KeyChanged(change)));
         leaseExpiry.applied(applied);
+        keepAlives.applied(applied);
         submissions.applied(applied);
         if (applied.tableChanged()) {
             context.tableChanged();
@@ -321,6 +337,7 @@ final class Replication {
         duties.recordStarts();
         submissions.leaderChanged();
         linearReads.leaderChanged();
+        keepAlives.leaderChanged();
         duties.runSoon();
         context.changedNow();
     }

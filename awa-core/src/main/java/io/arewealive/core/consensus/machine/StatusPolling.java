@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Requests the status of other nodes: of all nodes for a client that wants the cluster status, of single nodes whose
- * state is in doubt, and every two seconds of the monitored nodes, so that latency and clock offset are always available. Called from the node's loop only.
+ * state is in doubt, and {@linkplain PingSchedule periodically} of the monitored nodes, so that latency and clock offset are always available. Called from the node's loop only.
  */
 final class StatusPolling {
 
@@ -39,6 +39,7 @@ final class StatusPolling {
     private final MachineContext context;
     private final Map<Long, Request> requests = new HashMap<>();
     private final List<Round> rounds = new ArrayList<>();
+    private final PingSchedule schedule;
     private long lastRequest;
     private long nextProbeNanos;
     private int nextProbed;
@@ -55,6 +56,7 @@ final class StatusPolling {
 
     StatusPolling(MachineContext context) {
         this.context = context;
+        this.schedule = new PingSchedule(context);
         this.nextProbeNanos = context.now.nanos();
     }
 
@@ -161,6 +163,16 @@ final class StatusPolling {
                         || (context.isLargeCluster && context.view.contains(peer.id())))
                 .map(Peer::id)
                 .toList();
+        NodeFacts own = ownFacts();
+        if (!context.isLargeCluster && schedule.hasNews(own)) {
+            probed.forEach(node -> context.send(node, new Message.Heartbeat(own)));
+        }
+        if (schedule.takeTurn(own)) {
+            askInTurn(probed);
+        }
+    }
+
+    private void askInTurn(List<NodeId> probed) {
         int count = context.isLargeCluster ? probed.size() : Math.min(probed.size(), MAX_PROBES);
         for (int i = 0; i < count; i++) {
             ask(probed.get((nextProbed + i) % probed.size()));

@@ -53,7 +53,7 @@ final class LeaderTerm {
                 return true;
             }
         }
-        return reads.size() > 0 || !departing.isEmpty() || transfer.isUnderWay();
+        return reads.awaitReplies() || !departing.isEmpty() || transfer.isUnderWay();
     }
 
     void propose(RaftInput.Propose proposal) {
@@ -66,11 +66,11 @@ final class LeaderTerm {
         }
     }
 
-    void read(long token) {
+    void read(RaftInput.Read read) {
         if (reads.size() >= replica.timing.maxUncommitted()) {
-            drop(token, RaftEffect.Dropped.Reason.BUSY);
+            drop(read.token(), RaftEffect.Dropped.Reason.BUSY);
         } else {
-            reads.add(token);
+            reads.add(read);
         }
     }
 
@@ -132,6 +132,7 @@ final class LeaderTerm {
         if (replica.now >= nextHeartbeat) {
             nextHeartbeat = replica.now + replica.timingNanos.heartbeat();
             round++;
+            reads.heartbeat();
             followers.values().forEach(FollowerProgress::heartbeat);
             departing.values().forEach(FollowerProgress::heartbeat);
             departing
@@ -171,7 +172,7 @@ final class LeaderTerm {
 
     /** Sends new entries, commit indexes and heartbeats to the voters. */
     void send() {
-        if (reads.areWaiting() && replica.commit() >= termStart) {
+        if (reads.areDue() && replica.commit() >= termStart) {
             round++;
             reads.ask(round, replica.commit());
         }

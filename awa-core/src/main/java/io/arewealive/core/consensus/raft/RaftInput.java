@@ -28,8 +28,18 @@ public sealed interface RaftInput {
     /** Append a command if this node is the leader. Answered by {@code Accepted} or {@code Dropped}. */
     record Propose(long token, Bytes payload) implements RaftInput {}
 
-    /** Start a linearizable read if this node is the leader. Answered by {@code ReadReady} or {@code Dropped}. */
-    record Read(long token) implements RaftInput {}
+    /**
+     * Start a linearizable read if this node is the leader. Answered by {@code ReadReady} or {@code Dropped}.
+     *
+     * @param isUrgent whether the voters are asked at once instead of with the next heartbeat
+     */
+    record Read(long token, boolean isUrgent) implements RaftInput {
+
+        /** Creates an urgent read. */
+        public Read(long token) {
+            this(token, true);
+        }
+    }
 
     /** Change the voters if this node is the leader. Answered by {@code Accepted} or {@code Dropped}. */
     record ChangeVoters(long token, Set<NodeId> voters) implements RaftInput {

@@ -117,6 +117,7 @@ public final class RaftMachine {
                 replica.membership(),
                 replica.deciders(),
                 replica.remoteUpdates(),
+                replica.lastReplication(),
                 hasQuorum(),
                 leadership.map(LeaderTerm::voterPositions).orElse(Map.of()),
                 leadership.map(LeaderTerm::observerPositions).orElse(Map.of()));
@@ -158,7 +159,7 @@ public final class RaftMachine {
         } else if (input instanceof RaftInput.Tick) {
             tick();
         } else if (input instanceof RaftInput.Read read) {
-            leadership.ifPresentOrElse(leading -> leading.read(read.token()), () -> notLeader(read.token()));
+            leadership.ifPresentOrElse(leading -> leading.read(read), () -> notLeader(read.token()));
         } else if (input instanceof RaftInput.ChangeVoters change) {
             leadership.ifPresentOrElse(leading -> leading.changeVoters(change), () -> notLeader(change.token()));
         } else if (input instanceof RaftInput.Transfer transfer) {
@@ -365,7 +366,10 @@ public final class RaftMachine {
 
     private void endLeadership(RaftEffect.Dropped.Reason reason) {
         replica.leader = Optional.empty();
-        leadership.ifPresent(leading -> leading.end(reason));
+        leadership.ifPresent(leading -> {
+            leading.end(reason);
+            replica.leadershipEnded();
+        });
         leadership = Optional.empty();
         replica.role = replica.passiveRole();
         election.restart();

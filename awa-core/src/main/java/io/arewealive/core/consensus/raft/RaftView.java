@@ -4,6 +4,7 @@ import io.arewealive.node.NodeId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param deciders the voters whose majority decides: all, unless this node decides without the other one of a pair
  * @param remoteUpdates how often this node has received anything from the log of another; while this is unchanged, no other node has decided anything
  *     that needed this one
+ * @param lastReplicationNanos the latest time at which this node may have counted for the quorum of a leader, apart from a term that it leads now
  * @param quorum on a leader, whether a quorum has replied within the last election timeout; on other nodes, whether such a leader was heard
  *     within that time
  * @param voterPositions on a leader, the index up to which it and each voter is known to have the log on disk; otherwise empty
@@ -36,6 +38,7 @@ public record RaftView(
         Membership membership,
         Membership deciders,
         long remoteUpdates,
+        long lastReplicationNanos,
         boolean quorum,
         Map<NodeId, Long> voterPositions,
         Map<NodeId, Long> observerPositions) {
@@ -57,6 +60,11 @@ public record RaftView(
         return Stream.concat(voterPositions.entrySet().stream(), observerPositions.entrySet().stream())
                 .filter(each -> each.getValue() >= index && !each.getKey().equals(except))
                 .count();
+    }
+
+    /** Returns the highest value that a majority of the deciding voters has reached. */
+    public long reachedByQuorum(ToLongFunction<NodeId> value) {
+        return Majority.reached(deciders, value);
     }
 
     /** Returns whether this node decides without the other one of a pair. */

@@ -18,6 +18,7 @@ final class ReadIndexRounds {
     private final ArrayDeque<Batch> asked = new ArrayDeque<>();
     private List<Long> waiting = new ArrayList<>();
     private int size;
+    private boolean isDue;
 
     ReadIndexRounds(Outbox out) {
         this.out = out;
@@ -27,19 +28,31 @@ final class ReadIndexRounds {
         return size;
     }
 
-    void add(long token) {
-        waiting.add(token);
+    void add(RaftInput.Read read) {
+        waiting.add(read.token());
         size++;
+        isDue |= read.isUrgent();
     }
 
-    boolean areWaiting() {
-        return !waiting.isEmpty();
+    /** Lets the reads that are not urgent use the round of a heartbeat. */
+    void heartbeat() {
+        isDue = !waiting.isEmpty();
+    }
+
+    /** Returns whether waiting reads need a new round now. */
+    boolean areDue() {
+        return isDue;
+    }
+
+    boolean awaitReplies() {
+        return isDue || !asked.isEmpty();
     }
 
     /** Assigns the waiting reads to this round. */
     void ask(long round, long commit) {
         asked.add(new Batch(round, commit, waiting));
         waiting = new ArrayList<>();
+        isDue = false;
     }
 
     /** Completes the reads of all rounds up to this one, which a quorum has confirmed. */
@@ -57,5 +70,6 @@ final class ReadIndexRounds {
         asked.clear();
         waiting.clear();
         size = 0;
+        isDue = false;
     }
 }

@@ -48,6 +48,8 @@ final class Replica {
     private long applied;
     private Optional<Installing> installing = Optional.empty();
     private long remoteUpdates;
+    /** When this node last received entries or a heartbeat, or was the leader. What happened before its start is unknown. */
+    private long lastReplication;
 
     Replica(NodeId self, RaftTiming timing, RecoveredState recovered, RandomGenerator random, long now) {
         this.self = self;
@@ -55,6 +57,7 @@ final class Replica {
         this.timingNanos = TimingNanos.of(timing);
         this.random = random;
         this.now = now;
+        lastReplication = now;
         log = new EntryLog(recovered.snapshot(), recovered.entries());
         commit = Math.max(recovered.snapshot().index(), Math.min(recovered.commit(), log.lastIndex()));
         journal = new Journal(log, out, commit);
@@ -178,6 +181,17 @@ final class Replica {
     private void remoteUpdateReceived() {
         excludedVoter = Optional.empty();
         remoteUpdates++;
+        lastReplication = now;
+    }
+
+    /** Records that this node has been the leader until now. */
+    void leadershipEnded() {
+        lastReplication = now;
+    }
+
+    /** Returns the latest time at which this node may have counted for the quorum of a leader, apart from a term that it leads now. */
+    long lastReplication() {
+        return lastReplication;
     }
 
     /** Returns how often this node has received anything from the log of another. */

@@ -14,6 +14,7 @@ import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,9 +54,14 @@ public interface Command {
         return 0;
     }
 
+    /** Returns the leases that this command renews if it does nothing else; otherwise none. */
+    default List<Long> renewedLeases() {
+        return List.of();
+    }
+
     /** Returns whether this command only renews leases. */
     default boolean isRenewal() {
-        return false;
+        return !renewedLeases().isEmpty();
     }
 
     /** Reads a command. */
@@ -356,10 +362,15 @@ public interface Command {
         }
 
         @Override
-        public boolean isRenewal() {
-            return write instanceof KvWrite.Renew
-                    || (write instanceof KvWrite.All all
-                            && all.writes().stream().allMatch(KvWrite.Renew.class::isInstance));
+        public List<Long> renewedLeases() {
+            List<Long> leases = new ArrayList<>();
+            for (KvWrite each : write instanceof KvWrite.All all ? all.writes() : List.of(write)) {
+                if (!(each instanceof KvWrite.Renew renew)) {
+                    return List.of();
+                }
+                leases.add(renew.lease());
+            }
+            return leases;
         }
 
         @Override

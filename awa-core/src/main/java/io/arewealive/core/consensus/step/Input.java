@@ -45,6 +45,7 @@ public sealed interface Input {
                                 && pull.mode() == RaftMessage.Pull.Mode.IDLE);
             }
             return plain instanceof Message.Heartbeat
+                    || plain instanceof LeaseMessage.KeepAlive
                     || (plain instanceof MonitoringMessage.Report report
                             && report.observations().isEmpty());
         }

@@ -30,6 +30,7 @@ public sealed interface Message
                 Message.Reply,
                 Message.Leaving,
                 Message.Left,
+                LeaseMessage,
                 MonitoringMessage {
 
     /** Returns the first version of the {@link Protocol} that supports this message. It is not sent to nodes that do not support it. */

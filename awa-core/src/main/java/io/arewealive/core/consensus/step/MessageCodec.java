@@ -69,6 +69,8 @@ public final class MessageCodec {
             founding.message().write(out.u8(11));
         } else if (message instanceof MonitoringMessage monitoring) {
             monitoring.write(out.u8(17));
+        } else if (message instanceof LeaseMessage lease) {
+            lease.write(out.u8(18));
         } else {
             throw new AssertionError("unhandled " + message);
         }
@@ -119,6 +121,7 @@ public final class MessageCodec {
             case 15 -> new Message.Request(in.i64(), in.text(MAX_TEXT), in.bytes(Questions.MAX_BYTES));
             case 16 -> new Message.Reply(in.i64(), in.text(MAX_TEXT), in.bytes(Questions.MAX_BYTES));
             case 17 -> MonitoringMessage.read(in);
+            case 18 -> LeaseMessage.read(in);
             default -> throw new WireException("unknown message number " + number);
         };
     }

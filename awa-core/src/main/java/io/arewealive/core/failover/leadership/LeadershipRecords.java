@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.failover.rules.ScheduledRun;
@@ -13,7 +14,7 @@ final class LeadershipRecords {
 
     /** The holder of a leadership, by its name. The record is bound to a lease whose number is the fencing token. */
     static final RecordType<LeaderRecord> HOLDERS = RecordType.in(
-            "leadership/",
+            KvState.LEADERSHIPS,
             (holder, fields) -> fields.put("node", holder.node())
                     .put("name", holder.name())
                     .put("start", holder.start())

@@ -19,7 +19,6 @@ final class LeaderPlacement {
     private final String name;
     private final ClusterSnapshot snapshot;
     private final Optional<FormerHolder> before;
-    private final boolean someoneHasWork;
     private final List<Candidate> order;
 
     LeaderPlacement(String name, ClusterSnapshot snapshot) {
@@ -27,9 +26,9 @@ final class LeaderPlacement {
         this.snapshot = snapshot;
         LeadershipState state = snapshot.leadershipState(name);
         this.before = state.before();
-        this.someoneHasWork = state.candidates().stream().anyMatch(each -> each.hasWork() && isOnline(each));
+        boolean someoneHasWork = someoneHasWork(name, snapshot);
         this.order = state.candidates().stream()
-                .filter(each -> isOnline(each) && (each.hasWork() || !someoneHasWork))
+                .filter(each -> isOnline(each, snapshot) && (each.hasWork() || !someoneHasWork))
                 .sorted(Comparator.comparing((Candidate each) -> isInMaintenance(each))
                         .thenComparing(this::heldItLast)
                         .thenComparing(Comparator.comparing(Candidate::priority).reversed())
@@ -40,8 +39,13 @@ final class LeaderPlacement {
     }
 
     /** Returns whether a task or a driver on an available node needs the leadership. Then only such nodes are elected. */
-    boolean someoneHasWork() {
-        return someoneHasWork;
+    static boolean someoneHasWork(String name, ClusterSnapshot snapshot) {
+        for (Candidate each : snapshot.leadershipState(name).candidates()) {
+            if (each.hasWork() && isOnline(each, snapshot)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the candidate that claims the leadership first. */
@@ -85,12 +89,14 @@ final class LeaderPlacement {
         }
         snapshot.leadershipState(name).candidates().stream()
                 .filter(each -> !order.contains(each))
-                .forEach(each -> why.add(each.name() + (isOnline(each) ? " has no task for it" : " is not online")));
+                .forEach(each ->
+                        why.add(each.name() + (isOnline(each, snapshot) ? " has no task for it" : " is not online")));
         return why;
     }
 
-    private boolean isOnline(Candidate each) {
-        return neighbour(each.node()).filter(ObservedNode::online).isPresent();
+    private static boolean isOnline(Candidate each, ClusterSnapshot snapshot) {
+        ObservedNode node = snapshot.nodes().get(each.node());
+        return node != null && node.online();
     }
 
     private Optional<ObservedNode> neighbour(NodeId node) {

@@ -304,7 +304,7 @@ public final class LeadershipRules {
             long since = leadership.vacantSince.orElse(nowNanos);
             leadership.vacantSince = Optional.of(since);
             var placement = new LeaderPlacement(leadership.name, snapshot);
-            if (!leadership.hasWork && placement.someoneHasWork()) {
+            if (!leadership.hasWork && LeaderPlacement.someoneHasWork(leadership.name, snapshot)) {
                 return;
             }
             long turn =
@@ -391,7 +391,7 @@ public final class LeadershipRules {
             handOver(leadership, "its stop timeout or its behaviour without a quorum has changed");
         } else if (!leadership.hasWork
                 && snapshot.complete()
-                && new LeaderPlacement(leadership.name, snapshot).someoneHasWork()) {
+                && LeaderPlacement.someoneHasWork(leadership.name, snapshot)) {
             handOver(leadership, "another node has a task for it, and this one has none");
         } else if (isPreempted(leadership, snapshot)) {
             handOver(leadership, "a node with a higher priority is available");

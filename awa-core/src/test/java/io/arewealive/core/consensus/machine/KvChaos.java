@@ -31,6 +31,9 @@ final class KvChaos {
 
     private static final Duration SLICE = Duration.ofMillis(8);
     private static final Duration RUN = Duration.ofSeconds(4);
+    /** Leases of leaderships must outlive their last renewal in the log. */
+    private static final Duration RUN_WITH_LEADERSHIPS = Duration.ofSeconds(30);
+
     private static final Duration SETTLE = Duration.ofSeconds(60);
     private static final int MAX_NODES = 6;
     private static final int CLIENTS = 4;
@@ -41,6 +44,7 @@ final class KvChaos {
     private final History history = new History();
     private final List<KvClient> clients = new ArrayList<>();
     private final List<LeaseHolder> holders = new ArrayList<>();
+    private final List<LeadershipHolder> leadershipHolders = new ArrayList<>();
     private final List<Revisions.Observation> tokens = new ArrayList<>();
     private final Map<Long, String> leaders = new HashMap<>();
     private final Map<Integer, Long> downUntil = new HashMap<>();
@@ -50,6 +54,9 @@ final class KvChaos {
     /** The tie-breaker, in a run with two nodes. */
     private final Optional<SimTieBreaker> tieBreaker;
 
+    /** Whether the nodes only renew leaderships, so that the log is idle most of the time. */
+    private final boolean onlyLeaderships;
+
     private boolean isOver;
     private int nodes;
     private int crashes;
@@ -57,7 +64,8 @@ final class KvChaos {
     /** Counters of a run. */
     record Outcome(int operations, long unknown, int tokens, int crashes, int terms) {}
 
-    private KvChaos(long seed, boolean twoNodes) {
+    private KvChaos(long seed, boolean twoNodes, boolean onlyLeaderships) {
+        this.onlyLeaderships = onlyLeaderships;
         random = new SplittableRandom(seed);
         cluster = new LocalCluster(random.nextLong());
         var disks = new SplittableRandom(random.nextLong());
@@ -69,7 +77,7 @@ final class KvChaos {
         cluster.witness = tieBreaker;
         tieBreaker.ifPresent(
                 each -> each.onChange = () -> cluster.after(random.nextInt(12_000_000), this::faultAfterRecordChange));
-        faultsEvery = Duration.ofMillis(100 + random.nextInt(700)).toNanos();
+        faultsEvery = Duration.ofMillis(100 + random.nextInt(700)).toNanos() * (onlyLeaderships ? 4 : 1);
     }
 
     /** Splits snapshots into several messages, so that their installation can be interrupted. */
@@ -90,12 +98,17 @@ final class KvChaos {
 
     /** Runs one seed. */
     static Outcome run(long seed) {
-        return run(seed, new KvChaos(seed, false));
+        return run(seed, new KvChaos(seed, false, false));
     }
 
     /** Runs one seed with two nodes and a tie-breaker outside of the cluster. */
     static Outcome runTwoNodes(long seed) {
-        return run(seed, new KvChaos(seed, true));
+        return run(seed, new KvChaos(seed, true, false));
+    }
+
+    /** Runs one seed in which the nodes only renew leaderships. Every third one has two nodes and a tie-breaker. */
+    static Outcome runLeaderships(long seed) {
+        return run(seed, new KvChaos(seed, seed % 3 == 0, true));
     }
 
     private static Outcome run(long seed, KvChaos chaos) {
@@ -114,7 +127,7 @@ final class KvChaos {
         cluster.lossPercent = random.nextInt(3) * random.nextInt(3);
         cluster.slowPercent = random.nextInt(3);
         tieBreaker.ifPresent(each -> each.faultPercent = random.nextInt(3) * random.nextInt(10));
-        long end = cluster.nanos() + RUN.toNanos();
+        long end = cluster.nanos() + (onlyLeaderships ? RUN_WITH_LEADERSHIPS : RUN).toNanos();
         long nextFault = cluster.nanos() + faultsEvery;
         while (cluster.nanos() < end) {
             advance(true);
@@ -139,6 +152,9 @@ final class KvChaos {
         }
         for (int number = 1; number <= size; number++) {
             cluster.start(number, number == 1);
+            if (onlyLeaderships && number <= HOLDERS) {
+                leadershipHolders.add(new LeadershipHolder(cluster, number));
+            }
         }
         cluster.settle(SETTLE, all());
     }
@@ -149,8 +165,9 @@ final class KvChaos {
 
     private void advance(boolean startRequests) {
         cluster.run(SLICE);
-        clients.forEach(client -> client.tick(startRequests));
-        holders.forEach(holder -> holder.tick(startRequests));
+        clients.forEach(client -> client.tick(startRequests && !onlyLeaderships));
+        holders.forEach(holder -> holder.tick(startRequests && !onlyLeaderships));
+        leadershipHolders.forEach(holder -> holder.tick(startRequests));
         checkLeaders();
         long now = cluster.nanos();
         leaving.entrySet().removeIf(each -> {

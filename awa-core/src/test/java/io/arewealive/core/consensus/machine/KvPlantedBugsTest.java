@@ -29,7 +29,7 @@ class KvPlantedBugsTest {
         return List.of(
                 new Planted(
                         PlantedBug.named("a leader that serves the reads of other nodes without confirming its quorum")
-                                .seenAt(156)
+                                .seenAt(179)
                                 .in(
                                         "consensus/machine/LinearReads",
                                         "remoteReads.put(token, new RemoteRead(from, question));\n        context.raft(new RaftInput.Read(token));",
@@ -41,7 +41,7 @@ class KvPlantedBugsTest {
                         "not linearizable|decreasing numbers"),
                 new Planted(
                         PlantedBug.named("a retry that is applied again")
-                                .seenAt(166)
+                                .seenAt(195)
                                 .in(
                                         "consensus/state/RecentCommands",
                                         "if (earlier != null) {",
@@ -81,7 +81,7 @@ class KvPlantedBugsTest {
                                 .in(
                                         "consensus/machine/LeaseExpiry",
                                         "startTimer(term);\n            }",
-                                        "schedule(new Due(context.now.nanos(), term.lease(), term.renewals()));\n            }"),
+                                        "schedule(new Due(context.now.nanos(), term.lease(), term.renewals(), 0, false));\n            }"),
                         "before its time"),
                 new Planted(
                         PlantedBug.named("keys that outlive their lease")

@@ -36,6 +36,42 @@ class StepsAtRestTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2_500, 5_000, 7_500})
+    void stepOfTheOwnClockIsMeasuredWithinTwoSeconds(int phaseMillis) {
+        var cluster = idleCluster(3);
+        cluster.run(Duration.ofMillis(phaseMillis));
+
+        cluster.host(2).clockMillis = 5_000;
+
+        cluster.runUntil(
+                Duration.ofMillis(3_200),
+                "the offset of n1 is published",
+                () -> cluster.host(2)
+                                .snapshot()
+                                .status()
+                                .nodes()
+                                .get(0)
+                                .clockOffsetMillis()
+                                .orElseThrow()
+                        < -4_900);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2_500, 5_000, 7_500})
+    void leaderLearnsOfAFullDiskOfAVoterWithinTwoSeconds(int phaseMillis) {
+        var cluster = idleCluster(3);
+        cluster.run(Duration.ofMillis(phaseMillis));
+
+        cluster.post(LocalCluster.id(2), new Input.PersistStalled("no room"));
+
+        cluster.runUntil(
+                Duration.ofMillis(2_800),
+                "a problem with n2 is published",
+                () -> cluster.host(1).snapshot().status().problems().stream()
+                        .anyMatch(problem -> problem.subject().equals("n2")));
+    }
+
     /** One step for each round of heartbeats, and those for the pings of the others and their replies. */
     @Test
     void repliesToHeartbeatsDoNotWakeTheLeader() {
@@ -45,7 +81,7 @@ class StepsAtRestTest {
         cluster.run(Duration.ofSeconds(SECONDS));
 
         long rounds = Duration.ofSeconds(SECONDS).dividedBy(LocalCluster.RAFT.heartbeat());
-        assertTrue(cluster.host(1).stepCount <= rounds + 3 * SECONDS, cluster.host(1).stepCount + " steps");
+        assertTrue(cluster.host(1).stepCount <= rounds + SECONDS, cluster.host(1).stepCount + " steps");
     }
 
     @ParameterizedTest

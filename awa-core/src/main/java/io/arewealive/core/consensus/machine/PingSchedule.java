@@ -1,0 +1,56 @@
+package io.arewealive.core.consensus.machine;
+
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.status.NodeState;
+import java.util.Optional;
+
+/**
+ * Decides whether the periodic pings are sent. In a small cluster they only refresh what the status shows of other nodes, so most are omitted while
+ * nothing changes: each one wakes both nodes. Called from the node's loop only.
+ */
+final class PingSchedule {
+
+    private static final long IDLE_INTERVAL_MILLIS = 10_000;
+    /** If the wall clock has moved by more than this against the monotonic one, the measured offsets are outdated. */
+    private static final long MAX_CLOCK_STEP_MILLIS = 100;
+
+    private final MachineContext context;
+    /** The facts of this node when it last sent the pings. */
+    private Optional<NodeFacts> last = Optional.empty();
+
+    PingSchedule(MachineContext context) {
+        this.context = context;
+    }
+
+    /** Returns whether the facts of this node have changed since the last pings. Raft messages do not contain them. */
+    boolean hasNews(NodeFacts own) {
+        return last.filter(own::differsFrom).isPresent();
+    }
+
+    /** Returns whether to ping now, and records that if so. */
+    boolean takeTurn(NodeFacts own) {
+        boolean isNeeded = context.isLargeCluster // pings request the heartbeats
+                || context.monitorsAllNodes
+                || last.filter(former -> isUnchanged(own, former)).isEmpty()
+                || context.liveness.monitoredPeers().stream().anyMatch(peer -> isBehind(peer, own));
+        if (isNeeded) {
+            last = Optional.of(own);
+        }
+        return isNeeded;
+    }
+
+    private static boolean isUnchanged(NodeFacts own, NodeFacts former) {
+        long elapsed = own.uptimeMillis() - former.uptimeMillis();
+        return elapsed < IDLE_INTERVAL_MILLIS
+                && Math.abs(own.wallMillis() - former.wallMillis() - elapsed) <= MAX_CLOCK_STEP_MILLIS
+                && own.applied() == former.applied()
+                && !own.differsFrom(former);
+    }
+
+    private boolean isBehind(Peer peer, NodeFacts own) {
+        NodeFacts facts = context.facts.get(peer.id());
+        return peer.state() == NodeState.ONLINE
+                && (facts == null || !facts.synced() || facts.applied() != own.applied());
+    }
+}
