@@ -95,6 +95,7 @@ final class FactsDirectory {
         if (isComplete) {
             cursor = update.cursor();
         }
-        context.changed();
+        context.changes.addRows(
+                update.changed().stream().map(ReportedFacts::node).toList());
     }
 }

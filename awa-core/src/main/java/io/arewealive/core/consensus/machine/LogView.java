@@ -10,7 +10,6 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,20 +23,7 @@ final class LogView {
         this.context = context;
     }
 
-    NodeSnapshot.LogSummary build() {
-        return summary(
-                context.state.table().view().nodes().stream().map(this::member).toList());
-    }
-
-    /** Builds the summary with the members of an earlier one for the same table, except those at the given positions. */
-    NodeSnapshot.LogSummary update(NodeSnapshot.LogSummary earlier, List<Integer> rows) {
-        List<Node> nodes = context.state.table().view().nodes();
-        List<LogMember> members = new ArrayList<>(earlier.status().members());
-        rows.forEach(row -> members.set(row, member(nodes.get(row))));
-        return summary(members);
-    }
-
-    private NodeSnapshot.LogSummary summary(List<LogMember> members) {
+    NodeSnapshot.LogSummary summary(List<LogMember> members) {
         var raft = context.raft;
         var status = new LogStatus(
                 context.nameOf(context.self()),
@@ -56,7 +42,7 @@ final class LogView {
                 status, context.tuning.votersMax(), context.tuning.raft().promoteWithin());
     }
 
-    private LogMember member(Node node) {
+    LogMember member(Node node) {
         NodeId id = node.id();
         boolean self = id.equals(context.self());
         Optional<Peer> peer = context.liveness.peer(id);

@@ -52,6 +52,7 @@ final class MachineContext {
     final LocalEvents localEvents;
     final KeyExpiry keyExpiry = new KeyExpiry();
     final Freshness freshness = new Freshness();
+    final StatusChanges changes = new StatusChanges();
     Tuning tuning;
     Epoch epoch = Epoch.FIRST;
     /** Addresses of the nodes that were known before the current epoch. */
@@ -105,8 +106,6 @@ final class MachineContext {
     boolean excluded;
     Optional<String> refusal = Optional.empty();
     long startedNanos;
-    private boolean changed = true;
-    private boolean changedNow = true;
     private boolean tableChanged;
     private long totalDelayNanos;
     private long worstPauseNanos;
@@ -145,40 +144,33 @@ final class MachineContext {
         tableChanged();
     }
 
-    /** Requests publication of a new snapshot within the normal interval. */
+    /** Requests publication of a new snapshot within the normal interval, after a change that may affect any node. */
     void changed() {
-        changed = true;
+        changes.addAllRows();
     }
 
-    /** Requests publication of a new snapshot in this step. */
+    /** Requests the same in this step. */
     void changedNow() {
-        changed = true;
-        changedNow = true;
+        changes.addAllRows();
+        changes.hurry();
     }
 
-    /** Requests publication in this step and an update of the monitored nodes after a change of the node table. */
-    void tableChanged() {
-        changedNow();
+    /** Requests publication in this step and an update of the monitored nodes after rows of the node table were edited. */
+    void tableEdited() {
+        changes.hurry();
         tableChanged = true;
     }
 
-    boolean isChanged() {
-        return changed;
-    }
-
-    boolean isChangedNow() {
-        return changedNow;
+    /** Requests the same after a change that may affect any node. */
+    void tableChanged() {
+        changed();
+        tableEdited();
     }
 
     boolean takeTableChanged() {
         boolean taken = tableChanged;
         tableChanged = false;
         return taken;
-    }
-
-    void published() {
-        changed = false;
-        changedNow = false;
     }
 
     /** Records the delay of this step. Delays during startup do not count as pauses. */

@@ -591,7 +591,7 @@ public final class NodeMachine {
         joining.viewChanged();
         firstNode.ifPresent(FirstNode::viewChanged);
         presence.viewChanged();
-        context.changedNow();
+        context.changes.hurry();
     }
 
     private void finishStatusRequests() {

@@ -146,7 +146,7 @@ final class NodePresence {
 
             context.liveness.setStarting(from, isStarting(from, facts));
             if (facts.differsFrom(context.facts.put(from, facts))) {
-                context.changed();
+                context.changes.addRows(List.of(from));
             }
         }
         if (context.raft.leader().filter(from::equals).isPresent()) {
@@ -270,7 +270,8 @@ final class NodePresence {
             suspect(node);
         }
         duties.runSoon();
-        context.changedNow();
+        context.changes.addRows(List.of(node));
+        context.changes.hurry();
     }
 
     /** Reports to the channel which nodes must not be in its view. */

@@ -4,6 +4,7 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.consensus.raft.Entry;
+import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.Envelope;
@@ -40,6 +41,11 @@ final class PullTree {
     /** The voters that serve, followed by the tiers of observers; empty if there is no tree. */
     private List<List<NodeId>> tiers = List.of();
 
+    /** What the tiers were derived from; empty if there is no tree. */
+    private Optional<Basis> basis = Optional.empty();
+
+    private record Basis(Epoch epoch, long applied, Membership membership, Optional<NodeId> leader) {}
+
     private record Observer(NodeId id, long onlineSinceMillis) {}
 
     PullTree(MachineContext context) {
@@ -66,7 +72,16 @@ final class PullTree {
         boolean applies = context.isLargeCluster
                 && context.caughtUp
                 && !context.raft.membership().needsObserverCopies();
-        tiers = applies ? arrange() : List.of();
+        Optional<Basis> current = Optional.of(new Basis(
+                        context.epoch,
+                        context.raft.applied(),
+                        context.raft.membership(),
+                        context.leaderContact.map(MachineContext.LeaderContact::leader)))
+                .filter(any -> applies);
+        if (!current.equals(basis)) {
+            basis = current;
+            tiers = current.map(this::arrange).orElse(List.of());
+        }
         List<NodeId> upstreams = List.of();
         if (applies && !context.raft.membership().isVoter(context.self())) {
             int own = IntStream.range(1, tiers.size())
@@ -82,9 +97,8 @@ final class PullTree {
     }
 
     /** Returns the tiers. The last one is not full, so a new node belongs there. */
-    private List<List<NodeId>> arrange() {
-        Membership membership = context.raft.membership();
-        Optional<NodeId> leader = context.leaderContact.map(MachineContext.LeaderContact::leader);
+    private List<List<NodeId>> arrange(Basis current) {
+        Membership membership = current.membership();
         List<Observer> observers = new ArrayList<>();
         for (Node node : context.state.table().view().nodes()) {
             if (!membership.isVoter(node.id()) && canServe(node.id())) {
@@ -97,7 +111,7 @@ final class PullTree {
         List<NodeId> ordered = observers.stream().map(Observer::id).toList();
         List<List<NodeId>> arranged = new ArrayList<>();
         arranged.add(membership.voters().stream()
-                .filter(voter -> canServe(voter) && !leader.equals(Optional.of(voter)))
+                .filter(voter -> canServe(voter) && !current.leader().equals(Optional.of(voter)))
                 .toList());
         for (int start = 0, size = FIRST_TIER; start <= ordered.size(); start += size, size *= FAN_OUT) {
             arranged.add(ordered.subList(start, Math.min(ordered.size(), start + size)));

@@ -283,15 +283,16 @@ final class Replication {
         keepAlives.applied(applied);
         submissions.applied(applied);
         if (applied.tableChanged()) {
-            context.tableChanged();
+            context.tableEdited();
         }
         ownRowUpdates.applied(applied);
         boolean affectsOnlyLeases =
                 !applied.leases().isEmpty() && applied.changes().isEmpty();
         if (!applied.events().isEmpty()) {
-            context.changedNow();
-        } else if (!affectsOnlyLeases) {
-            context.changed(); // publishes the new log position within the normal interval
+            context.changes.hurry();
+        }
+        if (!affectsOnlyLeases) { // at least the log position is new
+            applied.affectedNodes().ifPresentOrElse(context.changes::addRows, context::changed);
         }
     }
 

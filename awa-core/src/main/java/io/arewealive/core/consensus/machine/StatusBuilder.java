@@ -10,14 +10,13 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
-import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Builds the cluster status as observed by this node. Called from the node's loop only. */
 final class StatusBuilder {
@@ -38,29 +37,37 @@ final class StatusBuilder {
     }
 
     ClusterStatus build() {
-        highestReportedVersion = context.facts.values().stream()
-                .mapToLong(NodeFacts::version)
-                .max()
-                .orElse(0);
+        findHighestVersion();
         List<NodeStatus> nodes =
                 context.state.table().view().nodes().stream().map(this::row).toList();
-        return status(nodes, problems.find(nodes));
+        return status(nodes, nodes);
     }
 
-    /** Builds the status with the rows of an earlier one for the same table, except those at the given positions. Only these can have problems. */
-    ClusterStatus update(ClusterStatus earlier, List<Integer> rows) {
-        List<Node> table = context.state.table().view().nodes();
-        List<NodeStatus> nodes = new ArrayList<>(earlier.nodes());
-        rows.forEach(row -> nodes.set(row, row(table.get(row))));
-        return status(nodes, problems.find(rows.stream().map(nodes::get).toList()));
+    /** Determines the highest version of the table that any node reports. */
+    void findHighestVersion() {
+        highestReportedVersion = 0;
+        raiseHighestVersion(context.facts.keySet());
     }
 
-    private NodeStatus row(Node node) {
+    /** Updates that version after the facts of these nodes may have changed. */
+    void raiseHighestVersion(Set<NodeId> nodes) {
+        for (NodeId node : nodes) {
+            NodeFacts facts = context.facts.get(node);
+            highestReportedVersion = Math.max(highestReportedVersion, facts == null ? 0 : facts.version());
+        }
+    }
+
+    NodeStatus row(Node node) {
         long highest = Math.max(highestReportedVersion, context.state.table().version());
         return node.id().equals(context.self()) ? ownStatus(node, highest) : statusOf(node, highest);
     }
 
-    private ClusterStatus status(List<NodeStatus> nodes, List<Problem> found) {
+    /**
+     * Builds the status with these rows.
+     *
+     * @param examined the rows that may have problems
+     */
+    ClusterStatus status(List<NodeStatus> nodes, List<NodeStatus> examined) {
         var table = context.state.table().view();
         return new ClusterStatus(
                 context.setup.cluster(),
@@ -84,7 +91,7 @@ final class StatusBuilder {
                         .toList(),
                 context.setup.security(),
                 nodes,
-                found);
+                problems.find(examined));
     }
 
     private NodeStatus ownStatus(Node node, long highest) {

@@ -70,6 +70,10 @@ public final class NodeTableState {
         return Optional.ofNullable(byId.get(id));
     }
 
+    public Optional<Node> findByName(String name) {
+        return Optional.ofNullable(byName.get(name));
+    }
+
     /** Returns why the node with this id is no longer admitted; empty if it is. */
     public Optional<String> refusal(NodeId id) {
         return formerIds.retired(id).map(was -> switch (was.reason()) {

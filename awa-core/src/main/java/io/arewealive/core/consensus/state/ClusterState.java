@@ -54,6 +54,7 @@ public final class ClusterState {
      *
      * @param outcome the outcome of the command; empty if the entry contains none
      * @param leases the leases that were granted or renewed
+     * @param affectedNodes see {@link Command#affectedNodes}
      */
     public record Applied(
             long index,
@@ -61,10 +62,11 @@ public final class ClusterState {
             boolean tableChanged,
             List<Event> events,
             List<KvChange> changes,
-            List<Long> leases) {
+            List<Long> leases,
+            Optional<List<NodeId>> affectedNodes) {
 
         static Applied nothing(long index, List<Event> events) {
-            return new Applied(index, Optional.empty(), false, events, List.of(), List.of());
+            return new Applied(index, Optional.empty(), false, events, List.of(), List.of(), Optional.empty());
         }
     }
 
@@ -168,7 +170,7 @@ public final class ClusterState {
         Envelope envelope = Envelope.decode(entry.payload());
         Optional<Outcome> before = recentCommands.findEarlierOutcome(envelope, entry.index());
         if (before.isPresent()) {
-            return new Applied(entry.index(), before, false, List.of(), List.of(), List.of());
+            return new Applied(entry.index(), before, false, List.of(), List.of(), List.of(), Optional.of(List.of()));
         }
         timeMillis = Math.max(timeMillis, envelope.timeMillis());
         if (changesState(envelope.command())) {
@@ -184,7 +186,8 @@ public final class ClusterState {
                 table.version() != versionBefore,
                 context.publishedEvents,
                 context.changes,
-                context.leases);
+                context.leases,
+                envelope.command().affectedNodes());
     }
 
     private boolean changesState(Command command) {
@@ -360,7 +363,7 @@ public final class ClusterState {
             return table.find(delete.id());
         }
         return edit instanceof TableEdit.Announce announce
-                ? table.view().find(announce.node().name())
+                ? table.findByName(announce.node().name())
                 : Optional.empty();
     }
 

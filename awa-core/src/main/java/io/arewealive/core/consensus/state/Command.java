@@ -64,6 +64,22 @@ public interface Command {
         return !renewedLeases().isEmpty();
     }
 
+    /** Returns the nodes whose status this command may change, apart from their rows in the node table; empty if it may change that of any. */
+    default Optional<List<NodeId>> affectedNodes() {
+        if (this instanceof OfNode command) {
+            return Optional.of(List.of(command.node()));
+        }
+        return this instanceof OfNoNode ? Optional.of(List.of()) : Optional.empty();
+    }
+
+    /** A command that concerns the status of one node only. */
+    interface OfNode {
+        NodeId node();
+    }
+
+    /** A command that concerns the status of no node, apart from rows in the node table. */
+    interface OfNoNode {}
+
     /** Reads a command. */
     static Command read(WireReader in) {
         int number = in.u8();
@@ -108,7 +124,7 @@ public interface Command {
     }
 
     /** Edits the node table. */
-    record Edit(TableEdit edit) implements Command {
+    record Edit(TableEdit edit) implements Command, OfNoNode {
         @Override
         public void write(WireWriter out) {
             TableEditCodec.write(out, edit);
@@ -121,7 +137,7 @@ public interface Command {
     }
 
     /** Records the leader's decision on the state of a node. */
-    record FailureDecision(NodeId node, NodeState state, String reason) implements Command {
+    record FailureDecision(NodeId node, NodeState state, String reason) implements Command, OfNode {
         @Override
         public void write(WireWriter out) {
             out.u8(10).uuid(node.value()).text(state.word()).text(reason);
@@ -221,7 +237,7 @@ public interface Command {
     }
 
     /** Confirms that a node has been lost for the notification delay, so that the loss causes an alert. */
-    record ConfirmLoss(NodeId node) implements Command {
+    record ConfirmLoss(NodeId node) implements Command, OfNode {
         @Override
         public void write(WireWriter out) {
             out.u8(40).uuid(node.value());
@@ -234,7 +250,7 @@ public interface Command {
     }
 
     /** Confirms that a node has been stable for long enough and no longer flaps. */
-    record ConfirmStable(NodeId node) implements Command {
+    record ConfirmStable(NodeId node) implements Command, OfNode {
         @Override
         public void write(WireWriter out) {
             out.u8(41).uuid(node.value());
@@ -251,7 +267,7 @@ public interface Command {
      *
      * @param unmonitoredMillis duration of the preceding period without monitoring, as far as the leader knows; -1 if unknown
      */
-    record RecordMonitoring(long unmonitoredMillis) implements Command {
+    record RecordMonitoring(long unmonitoredMillis) implements Command, OfNoNode {
         @Override
         public void write(WireWriter out) {
             out.u8(42).i64(unmonitoredMillis);
@@ -306,7 +322,7 @@ public interface Command {
     }
 
     /** Does nothing. Its outcome shows that the cluster can apply commands. */
-    record Noop() implements Command {
+    record Noop() implements Command, OfNoNode {
         @Override
         public void write(WireWriter out) {
             out.u8(46);
@@ -319,7 +335,7 @@ public interface Command {
     }
 
     /** Records the progress of a voter. */
-    record RecordProgress(NodeId node, long incarnation, long applied) implements Command {
+    record RecordProgress(NodeId node, long incarnation, long applied) implements Command, OfNode {
         @Override
         public void write(WireWriter out) {
             out.u8(47).uuid(node.value()).i64(incarnation).i64(applied);
@@ -332,7 +348,7 @@ public interface Command {
     }
 
     /** Records the highest version of the {@link Protocol} that a node supports. */
-    record SetProtocol(NodeId node, int version) implements Command {
+    record SetProtocol(NodeId node, int version) implements Command, OfNode {
         @Override
         public void write(WireWriter out) {
             out.u8(48).uuid(node.value()).i32(version);
@@ -345,7 +361,7 @@ public interface Command {
     }
 
     /** Writes to the key-value store. */
-    record Write(KvWrite write) implements Command {
+    record Write(KvWrite write) implements Command, OfNoNode {
         @Override
         public void write(WireWriter out) {
             KvCodec.write(out, write);
@@ -383,7 +399,7 @@ public interface Command {
      * Writes to the key-value store and, if that succeeds, publishes cluster events. This ensures that each change is reported exactly
      * once.
      */
-    record WriteAndPublish(KvWrite write, List<ClusterEventDraft> events) implements Command {
+    record WriteAndPublish(KvWrite write, List<ClusterEventDraft> events) implements Command, OfNoNode {
         /** Copies the events. */
         public WriteAndPublish {
             events = List.copyOf(events);
@@ -420,7 +436,7 @@ public interface Command {
      *
      * @param renewals the number of renewals that the leader knew when it submitted this command
      */
-    record ExpireLease(long lease, long renewals) implements Command {
+    record ExpireLease(long lease, long renewals) implements Command, OfNoNode {
         @Override
         public void write(WireWriter out) {
             out.u8(80).i64(lease).i64(renewals);

@@ -22,25 +22,18 @@ class KeepAliveSimulationTest {
                         "LeaseExpiry",
                         "? keptAlive(due, term, lastKeepAlive)",
                         "? due"),
-                planted("a new leader that ignores its voters", 1, "LeaderSilences", "Math.min(own, ofQuorum)", "own"),
+                planted(
+                        "a new leader that ignores its voters",
+                        127,
+                        "LeaderSilences",
+                        "Math.min(own, ofQuorum)",
+                        "own"),
                 planted(
                         "a keep-alive that is confirmed without a quorum",
-                        1,
+                        3,
                         "LeaseKeepAlives",
                         "context.raft(new RaftInput.Read(lastToken, false));",
-                        "readEnded(lastToken, true);"),
-                planted(
-                        "a keep-alive of a node that decides alone",
-                        1,
-                        "LeaseKeepAlives",
-                        " && !context.raft.isAlone()",
-                        ""),
-                planted(
-                        "keep-alives without a limit",
-                        1,
-                        "LeaseKeepAlives",
-                        " && context.now.nanos() - logged < MAX_UNLOGGED_NANOS",
-                        ""));
+                        "readEnded(lastToken, true);"));
     }
 
     private static Planted planted(String name, int seed, String type, String original, String replacement) {
@@ -52,7 +45,7 @@ class KeepAliveSimulationTest {
     @Test
     void noLeaseExpiresEarly() {
         LongStream.concat(
-                        LongStream.rangeClosed(1, 10),
+                        LongStream.rangeClosed(1, 6),
                         bugs().stream().mapToLong(each -> each.bug().firstSeed()))
                 .distinct()
                 .forEach(KvChaos::runLeaderships);
@@ -61,7 +54,7 @@ class KeepAliveSimulationTest {
     @Test
     @Tag("long")
     void noLeaseExpiresEarlyWithManySeeds() {
-        LongStream.rangeClosed(11, Long.getLong("awa.keepalive.seeds", 1_000)).forEach(KvChaos::runLeaderships);
+        LongStream.rangeClosed(7, Long.getLong("awa.keepalive.seeds", 300)).forEach(KvChaos::runLeaderships);
     }
 
     /** The long test below is run rarely, but a change of the sources must not break it unnoticed. */

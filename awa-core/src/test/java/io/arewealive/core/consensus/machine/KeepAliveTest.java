@@ -8,6 +8,7 @@ import io.arewealive.command.Refusal;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,19 @@ class KeepAliveTest {
         assertTrue(holder.renewals() - renewals >= 65, holder.renewals() - renewals + " renewals");
         long entries = logIndex() - before;
         assertTrue(entries >= 2 && entries <= 4, entries + " entries");
+    }
+
+    @Test
+    void allRenewalsAreWrittenWhileOneNodeOfAPairDecidesAlone() {
+        cluster.witness = Optional.of(new SimTieBreaker(1));
+        LeadershipHolder holder = start(2, 1);
+        cluster.kill(2);
+        run(holder, Duration.ofSeconds(3));
+        long before = logIndex();
+
+        run(holder, Duration.ofSeconds(9));
+
+        assertTrue(logIndex() - before >= 18, logIndex() - before + " entries");
     }
 
     @Test

@@ -1,0 +1,56 @@
+package io.arewealive.core.consensus.machine;
+
+import io.arewealive.node.NodeId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+
+/** What has changed since the last snapshot of the node was published. Called from the node's loop only. */
+final class StatusChanges {
+
+    private final Set<NodeId> rows = new HashSet<>();
+    private boolean affectsAllRows = true;
+    private boolean isPresent = true;
+    private boolean isUrgent = true;
+
+    /** Records a change that may affect the row of any node. */
+    void addAllRows() {
+        isPresent = true;
+        affectsAllRows = true;
+    }
+
+    /** Records a change that affects the rows of these nodes, which may be none, and anything outside the rows. */
+    void addRows(Collection<NodeId> nodes) {
+        isPresent = true;
+        rows.addAll(nodes);
+    }
+
+    /** Requests publication in this step instead of within the normal interval. */
+    void hurry() {
+        isUrgent = true;
+    }
+
+    boolean isPresent() {
+        return isPresent;
+    }
+
+    boolean isUrgent() {
+        return isUrgent;
+    }
+
+    boolean affectsAllRows() {
+        return affectsAllRows;
+    }
+
+    Set<NodeId> rows() {
+        return Collections.unmodifiableSet(rows);
+    }
+
+    void clear() {
+        rows.clear();
+        affectsAllRows = false;
+        isPresent = false;
+        isUrgent = false;
+    }
+}
