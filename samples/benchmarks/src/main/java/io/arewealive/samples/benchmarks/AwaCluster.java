@@ -6,6 +6,8 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ final class AwaCluster implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
     private static final Duration HEALTH_POLL_INTERVAL = Duration.ofMillis(50);
     private static final int VOTERS = 3;
+    private static final int MAX_LOAD_PER_CORE = 10;
 
     private final boolean tls;
     private final List<AwaServerProcess> servers;
@@ -44,13 +47,27 @@ final class AwaCluster implements AutoCloseable {
         return servers.get(0);
     }
 
-    /** Starts the first server with these options and joins all others to it. */
-    void start(String... options) throws IOException {
+    /** Starts the processes, one for each core at a time, and returns after the last start. Only the first one is connected then. */
+    void launch(String... options) throws IOException {
         first().start(options);
         first().connect();
-        for (AwaServerProcess server : servers.subList(1, servers.size())) {
-            server.start("--join", first().address());
+        OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
+        int cores = system.getAvailableProcessors();
+        for (int i = 1; i < servers.size(); i++) {
+            if ((i - 1) % cores == 0 && i > 1) {
+                servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
+                Wait.until(
+                        "a machine that is not overloaded",
+                        HEALTH_POLL_INTERVAL,
+                        () -> system.getSystemLoadAverage() < MAX_LOAD_PER_CORE * cores);
+            }
+            servers.get(i).start("--join", first().address());
         }
+    }
+
+    /** Starts the first server with these options and joins all others to it. */
+    void start(String... options) throws IOException {
+        launch(options);
         for (AwaServerProcess server : servers.subList(1, servers.size())) {
             server.connect();
         }

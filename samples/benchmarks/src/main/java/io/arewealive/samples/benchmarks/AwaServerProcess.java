@@ -18,7 +18,7 @@ final class AwaServerProcess implements AutoCloseable {
 
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofNanos(500_000);
- private static final Duration LOG_POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration LOG_POLL_INTERVAL = Duration.ofMillis(200);
 
     private final Path script;
     private final Path directory;
@@ -141,7 +141,10 @@ final class AwaServerProcess implements AutoCloseable {
     /** Waits until a new server has the node table and hears another node. Reads its log, because a JMX connection would cost it much time. */
     void awaitJoined() {
         awaitServing();
-        Wait.until(name + " joined", LOG_POLL_INTERVAL, () -> Files.readString(directory.resolve("server.log")).contains(" is online"));
+        Wait.until(
+                name + " joined",
+                LOG_POLL_INTERVAL,
+                () -> Files.readString(directory.resolve("server.log")).contains(" is online"));
     }
 
     static RemoteAwa connect(Properties credentials) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param rounds the base number of repetitions; some benchmarks use a multiple or a fraction of it
  * @param idle how long the resources of idle servers are measured
  * @param busy how long false alarms are counted under CPU contention
+ * @param busyServers the number of servers beside the busy threads
  * @param crowd the cluster sizes of the benchmark {@code crowd}
  * @param tls whether connections between AWA nodes use TLS
  */
@@ -29,10 +30,12 @@ record BenchmarkOptions(
         int rounds,
         Duration idle,
         Duration busy,
+        int busyServers,
         List<Integer> crowd,
         boolean tls) {
 
-    private static final Set<String> KEYS = Set.of("only", "profile", "rounds", "idle", "busy", "crowd", "tls");
+    private static final Set<String> KEYS =
+            Set.of("only", "profile", "rounds", "idle", "busy", "busy-servers", "crowd", "tls");
 
     /** Parses the paths of the script and of the peers, followed by options of the form {@code --key=value}. */
     static BenchmarkOptions parse(String... args) {
@@ -47,7 +50,7 @@ record BenchmarkOptions(
             if (pair.length != 2 || !pair[0].startsWith("--") || !KEYS.contains(key)) {
                 throw new IllegalArgumentException(
                         "unknown option \"" + args[i] + "\"; available: --only=BENCHMARK,…"
-                                + " --profile=default,fast --rounds=10 --idle=SECONDS --busy=MINUTES --crowd=20,50,100 --tls=on|off");
+                                + " --profile=default,fast --rounds=10 --idle=SECONDS --busy=MINUTES --busy-servers=3 --crowd=20,50,100 --tls=on|off");
             }
             values.put(key, pair[1]);
         }
@@ -60,6 +63,7 @@ record BenchmarkOptions(
                 parseNumber(values, "rounds", 10),
                 Duration.ofSeconds(parseNumber(values, "idle", 60)),
                 Duration.ofMinutes(parseNumber(values, "busy", 10)),
+                parseNumber(values, "busy-servers", 3),
                 parseSizes(values.getOrDefault("crowd", "20,50,100")),
                 parseSwitch(values.getOrDefault("tls", "on")));
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Measures false alarms and failure detection of three servers while eight busy threads compete with them for the CPU. */
+/** Measures false alarms and failure detection of servers while eight busy threads compete with them for the CPU. */
 final class CpuContentionBenchmark {
 
     private static final int THREADS = 8;
@@ -22,7 +22,8 @@ final class CpuContentionBenchmark {
 
     void measure() throws IOException, InterruptedException {
         for (String profile : context.profiles()) {
-            try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
+            try (var cluster =
+                    AwaCluster.onLoopback(context, profile, context.options().busyServers())) {
                 cluster.start("--first");
                 try (var loadGenerator = loadGenerator()) {
                     loadGenerator.await("READY", loadGenerator.startNanos(), "READY"::equals);

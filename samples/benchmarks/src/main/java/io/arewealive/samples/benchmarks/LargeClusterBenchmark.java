@@ -14,7 +14,6 @@ import java.util.stream.Stream;
  */
 final class LargeClusterBenchmark {
 
-    
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int SETTLE_MILLIS = 20_000;
@@ -33,25 +32,17 @@ final class LargeClusterBenchmark {
             String label = size + " servers, ";
             for (String profile : context.profiles()) {
                 try (var cluster = AwaCluster.onLoopback(context, profile, size)) {
-                    measure(cluster.servers(), label, profile);
+                    measure(cluster, label, profile);
                 }
             }
             context.measurePeer(SERF, () -> measureSerf(size, label));
         }
     }
 
-    private void measure(List<AwaServerProcess> servers, String label, String profile)
-            throws IOException, InterruptedException {
-        servers.get(0).start("--first");
-        servers.get(0).connect();
-        int batchSize = Runtime.getRuntime().availableProcessors();
- for (int i = 1; i < servers.size(); i++) {
- if ((i - 1) % batchSize == 0 && i > 1) {
- servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
- }
- servers.get(i).start("--join", servers.get(0).address());
- }
-long begin = System.nanoTime();
+    private void measure(AwaCluster cluster, String label, String profile) throws IOException, InterruptedException {
+        cluster.launch("--first");
+        List<AwaServerProcess> servers = cluster.servers();
+        long begin = System.nanoTime();
         List<AwaServerProcess> observers =
                 List.of(servers.get(0), servers.get(servers.size() / 2), servers.get(servers.size() - 1));
         for (AwaServerProcess observer : observers.subList(1, 3)) {
@@ -129,7 +120,8 @@ long begin = System.nanoTime();
 
     private void measureSerf(int size, String label) throws IOException, InterruptedException {
         try (var serf = new SerfCluster(context.createDirectory("serf-" + size))) {
-            context.report().addPeerResult(label + MeasurementNames.CLUSTER_FORMATION, "ms", SERF, List.of(serf.start(size)));
+            context.report()
+                    .addPeerResult(label + MeasurementNames.CLUSTER_FORMATION, "ms", SERF, List.of(serf.start(size)));
             List<RecordedProcess> agents = serf.agents();
             Resources used =
                     measureResources(agents.stream().map(RecordedProcess::pid).toList());

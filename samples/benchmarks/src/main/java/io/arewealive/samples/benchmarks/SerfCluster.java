@@ -28,7 +28,8 @@ final class SerfCluster implements AutoCloseable {
      * @param options further options of each agent
      * @return the milliseconds from the last start until then
      */
-    double start(int size, String... options) throws IOException { long lastStart = 0;
+    double start(int size, String... options) throws IOException {
+        long lastStart = 0;
         for (int i = 1; i <= size; i++) {
             List<String> command = new ArrayList<>(List.of(
                     PROGRAM.toString(),
@@ -41,9 +42,13 @@ final class SerfCluster implements AutoCloseable {
                 command.add("-join=" + firstAddress);
             }
             agents.add(RecordedProcess.start("n" + i, directory.resolve("n" + i), command));
-            lastStart = System.nanoTime(); int expected = i;
+            lastStart = System.nanoTime();
+            int expected = i;
             if (i == 1 || i == size || i % START_BATCH_SIZE == 0) { // an agent that cannot join exits
-                Wait.until(expected + " Serf agents", POLL_INTERVAL, () -> members() == expected); } } return Wait.millis(lastStart, System.nanoTime());
+                Wait.until(expected + " Serf agents", POLL_INTERVAL, () -> members() == expected);
+            }
+        }
+        return Wait.millis(lastStart, System.nanoTime());
     }
 
     List<RecordedProcess> agents() {
