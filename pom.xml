@@ -85,7 +85,7 @@
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
     <!-- Most classes of tests end before the second compiler has paid off: it doubles what they cost. -->
-    <awa.tests.compiler>-XX:TieredStopAtLevel=1</awa.tests.compiler>
+    <awa.tests.jvm>-XX:TieredStopAtLevel=1</awa.tests.jvm>
 
     <!-- JaCoCo puts its agent here; empty where it does not run. -->
     <argLine></argLine>
@@ -428,7 +428,7 @@
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>@{argLine} ${awa.tests.compiler} -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
+            <argLine>@{argLine} ${awa.tests.jvm} -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -811,7 +811,8 @@
       <properties>
         <awa.errors.of-tests>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:OFF -Xep:MemberName:OFF</awa.errors.of-tests>
         <awa.tests.excluded>netns</awa.tests.excluded>
-        <awa.tests.compiler></awa.tests.compiler>
+        <!-- The heap is for the simulation of 1,000 nodes. -->
+        <awa.tests.jvm>-XX:MaxRAMPercentage=70 -XX:NewRatio=5</awa.tests.jvm>
       </properties>
     </profile>
     <profile>

@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.machine;
 import static io.arewealive.status.NodeState.OFFLINE;
 import static io.arewealive.status.NodeState.ONLINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,14 @@ class HundredNodesTest {
     @Test
     void threeTiersOfObserversRestCheaplyAndFindAllFailures() {
         assertRestAndFaults(new LargeCluster(300, 1));
+    }
+
+    /** Each node keeps the rows and the events of all others, which takes about 9 GiB and up to ten minutes. */
+    @Tag("long")
+    @Test
+    void thousandNodesRestCheaplyAndFindAllFailures() {
+        assumeTrue(Runtime.getRuntime().maxMemory() >= 15L << 30, "needs a heap of 15 GiB, and so 24 GiB of memory");
+        assertRestAndFaults(new LargeCluster(1_000, 1));
     }
 
     @Tag("long")
