@@ -6,8 +6,6 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +18,6 @@ final class AwaCluster implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
     private static final Duration HEALTH_POLL_INTERVAL = Duration.ofMillis(50);
     private static final int VOTERS = 3;
-    private static final int MAX_LOAD_PER_CORE = 10;
 
     private final boolean tls;
     private final List<AwaServerProcess> servers;
@@ -51,15 +48,10 @@ final class AwaCluster implements AutoCloseable {
     void launch(String... options) throws IOException {
         first().start(options);
         first().connect();
-        OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
-        int cores = system.getAvailableProcessors();
+        int cores = Runtime.getRuntime().availableProcessors();
         for (int i = 1; i < servers.size(); i++) {
             if ((i - 1) % cores == 0 && i > 1) {
                 servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
-                Wait.until(
-                        "a machine that is not overloaded",
-                        HEALTH_POLL_INTERVAL,
-                        () -> system.getSystemLoadAverage() < MAX_LOAD_PER_CORE * cores);
             }
             servers.get(i).start("--join", first().address());
         }
