@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.step.LeaseMessage;
 import io.arewealive.node.NodeId;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ final class LeaderSilences {
     /** When each voter of {@link #term} last heard a leader at the latest. */
     private final Map<NodeId, Long> heardNanos = new HashMap<>();
 
+    private Epoch epoch = Epoch.FIRST;
     private long term;
 
     LeaderSilences(MachineContext context) {
@@ -30,7 +32,8 @@ final class LeaderSilences {
     }
 
     void reported(NodeId voter, LeaseMessage.LeaderSilence silence) {
-        if (silence.term() != term) {
+        if (!areOf(silence.term())) {
+            epoch = context.epoch;
             term = silence.term();
             heardNanos.clear();
         }
@@ -39,11 +42,16 @@ final class LeaderSilences {
         }
     }
 
+    /** Returns whether the reports belong to this term. Each epoch counts its terms separately. */
+    private boolean areOf(long current) {
+        return term == current && epoch.equals(context.epoch);
+    }
+
     /** Returns the time after which no earlier leader has received a keep-alive that it confirmed; now if too few voters have reported. */
     long lastKeepAliveNanos() {
         long now = context.now.nanos();
         long own = now - context.raft.lastReplicationNanos();
-        Map<NodeId, Long> heard = term == context.raft.term() ? heardNanos : Map.of();
+        Map<NodeId, Long> heard = areOf(context.raft.term()) ? heardNanos : Map.of();
         long ofQuorum = context.raft.reachedByQuorum(
                 voter -> voter.equals(context.self()) ? own : now - heard.getOrDefault(voter, now));
         return now - Math.max(0, Math.min(own, ofQuorum));

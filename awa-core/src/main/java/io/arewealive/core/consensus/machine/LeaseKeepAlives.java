@@ -87,6 +87,7 @@ final class LeaseKeepAlives {
 
     private boolean mayBypassLog(Input.Submit request) {
         return context.isSynced()
+                && context.permission == RaftPermission.ALL
                 && pending.size() < MAX_PENDING
                 && request.timeoutNanos() >= MIN_TIMEOUT_HEARTBEATS * heartbeatNanos()
                 && request.command().renewedLeases().stream().allMatch(this::wasLoggedRecently)
