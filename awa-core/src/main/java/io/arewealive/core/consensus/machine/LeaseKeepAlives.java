@@ -56,6 +56,9 @@ final class LeaseKeepAlives {
     /** On the leader, the keep-alives that wait for a quorum, by their tokens. */
     private final Map<Long, Requester> unconfirmed = new HashMap<>();
 
+    /** When another entry was last applied or a keep-alive failed. The next one would probably fail, too, and only delay its renewal. */
+    private long busyNanos;
+
     private long lastNumber;
     private long lastToken = FIRST_TOKEN;
 
@@ -63,6 +66,7 @@ final class LeaseKeepAlives {
         this.context = context;
         this.submissions = submissions;
         this.expiry = expiry;
+        this.busyNanos = context.now.nanos();
         this.lastNumber = context.setup.incarnation() << Integer.SIZE; // replies to earlier starts may still arrive
     }
 
@@ -89,6 +93,7 @@ final class LeaseKeepAlives {
         return context.isSynced()
                 && context.permission == RaftPermission.ALL
                 && pending.size() < MAX_PENDING
+                && context.now.nanos() - busyNanos >= request.timeoutNanos()
                 && request.timeoutNanos() >= MIN_TIMEOUT_HEARTBEATS * heartbeatNanos()
                 && request.command().renewedLeases().stream().allMatch(this::wasLoggedRecently)
                 && isSupported();
@@ -114,6 +119,9 @@ final class LeaseKeepAlives {
 
     /** An entry was applied on this node. */
     void applied(Applied applied) {
+        if (!applied.affectsOnlyLeases()) {
+            busyNanos = context.now.nanos();
+        }
         applied.outcome()
                 .map(outcome -> submittedNanos.remove(outcome.commandId()))
                 .ifPresent(nanos -> applied.leases().stream()
@@ -174,13 +182,18 @@ final class LeaseKeepAlives {
             context.emit(new Effect.CommandDone(
                     renewal.request().token(), done.outcome(renewal.request().commandId(), false)));
         } else if (renewal != null) {
-            writeToLog(renewal);
+            failed(renewal);
         }
+    }
+
+    private void failed(Renewal renewal) {
+        busyNanos = context.now.nanos();
+        writeToLog(renewal);
     }
 
     /** Writes the pending renewals to the log after a change of the role or the leader, because the previous leader may not reply. */
     void leaderChanged() {
-        pending.values().forEach(this::writeToLog);
+        pending.values().forEach(this::failed);
         pending.clear();
     }
 
@@ -195,7 +208,7 @@ final class LeaseKeepAlives {
     /** Writes the renewals to the log whose keep-alives have not been answered in time. */
     void tick() {
         while (!pending.isEmpty() && deadlineNanos() - context.now.nanos() <= 0) {
-            writeToLog(pending.remove(pending.keySet().iterator().next()));
+            failed(pending.remove(pending.keySet().iterator().next()));
         }
     }
 

@@ -286,12 +286,11 @@ final class Replication {
             context.tableEdited();
         }
         ownRowUpdates.applied(applied);
-        boolean affectsOnlyLeases =
-                !applied.leases().isEmpty() && applied.changes().isEmpty();
+
         if (!applied.events().isEmpty()) {
             context.changes.hurry();
         }
-        if (!affectsOnlyLeases) { // at least the log position is new
+        if (!applied.affectsOnlyLeases()) { // at least the log position is new
             applied.affectedNodes().ifPresentOrElse(context.changes::addRows, context::changed);
         }
     }

@@ -65,6 +65,11 @@ public final class ClusterState {
             List<Long> leases,
             Optional<List<NodeId>> affectedNodes) {
 
+        /** Returns whether the entry has only granted or renewed leases. */
+        public boolean affectsOnlyLeases() {
+            return !leases.isEmpty() && changes.isEmpty();
+        }
+
         static Applied nothing(long index, List<Event> events) {
             return new Applied(index, Optional.empty(), false, events, List.of(), List.of(), Optional.empty());
         }

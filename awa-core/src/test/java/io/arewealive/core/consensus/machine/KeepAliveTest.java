@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.Optional;
@@ -49,6 +50,21 @@ class KeepAliveTest {
         run(holder, Duration.ofSeconds(9));
 
         assertTrue(logIndex() - before >= 18, logIndex() - before + " entries");
+    }
+
+    /** A keep-alive would wait for a heartbeat and might then be refused, which takes from the time that a slow disk has. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 4})
+    void renewalsGoToTheLogAtOnceWhileItIsWritten(int node) {
+        LeadershipHolder holder = start(4, node);
+        long before = logIndex();
+
+        for (int i = 0; i < 9; i++) {
+            cluster.writeAndWait(3, new KvWrite.Set("key", KvValue.of("value " + i), 0));
+            run(holder, Duration.ofSeconds(1));
+        }
+
+        assertTrue(logIndex() - before >= 9 + 18, logIndex() - before + " entries");
     }
 
     @Test
