@@ -71,7 +71,8 @@ final class NextVersion {
                 "case 46 -> new Noop();",
                 "case 46, 146 -> new Noop();",
                 "record Noop() implements Command, OfNoNode {",
-                "record Noop() implements Command, OfNoNode { @Override public int protocol() { return " + NEXT_PROTOCOL + "; }",
+                "record Noop() implements Command, OfNoNode { @Override public int protocol() { return " + NEXT_PROTOCOL
+                        + "; }",
                 "out.u8(46);",
                 "out.u8(146);",
                 "return CommandResult.done(context.index());",
