@@ -20,7 +20,8 @@ import java.util.function.Consumer;
 
 /**
  * Requests the status of other nodes: of all nodes for a client that wants the cluster status, of single nodes whose
- * state is in doubt, and {@linkplain PingSchedule periodically} of the monitored nodes, so that latency and clock offset are always available. Called from the node's loop only.
+ * state is in doubt, and {@linkplain PingSchedule periodically} of the monitored nodes, so that latency and clock offset are always available.
+ * Called from the node's loop only.
  */
 final class StatusPolling {
 

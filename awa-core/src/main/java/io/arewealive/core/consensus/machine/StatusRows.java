@@ -76,29 +76,31 @@ final class StatusRows {
         unsteady.clear();
         statusBuilder.findHighestVersion();
         rows.clear();
-        arrange(new HashSet<>());
+        arrange();
         return rows.stream().map(Row::status).toList();
     }
 
     private List<NodeStatus> buildChanged(Set<NodeId> changed) {
         Set<NodeId> nodes = new HashSet<>(changed);
         statusBuilder.raiseHighestVersion(changed);
-        if (tableVersion != context.state.table().version()) {
-            arrange(nodes);
-        }
+        Set<NodeId> edited = tableVersion == context.state.table().version() ? Set.of() : arrange();
+        nodes.addAll(edited);
         nodes.addAll(unsteady);
         nodes.addAll(context.liveness.monitoredNodes());
         List<NodeStatus> built = new ArrayList<>();
         nodes.stream().map(positions::get).filter(Objects::nonNull).sorted().forEach(position -> {
-            Row row = build(rows.get(position).node());
-            rows.set(position, row);
-            built.add(row.status());
+            Node node = rows.get(position).node();
+            if (!edited.contains(node.id())) {
+                rows.set(position, build(node));
+            }
+            built.add(rows.get(position).status());
         });
         return built;
     }
 
-    /** Brings the rows into the order of the node table, builds those that are new or edited there, and adds their nodes to the set. */
-    private void arrange(Set<NodeId> edited) {
+    /** Brings the rows into the order of the node table, builds those that are new or edited there, and returns their nodes. */
+    private Set<NodeId> arrange() {
+        Set<NodeId> edited = new HashSet<>();
         Map<NodeId, Row> former = new HashMap<>();
         rows.forEach(row -> former.put(row.node().id(), row));
         rows.clear();
@@ -113,6 +115,7 @@ final class StatusRows {
             positions.put(node.id(), rows.size());
             rows.add(row);
         }
+        return edited;
     }
 
     private Row build(Node node) {

@@ -303,10 +303,10 @@ public final class LeadershipRules {
         } else if (snapshot.quorum()) {
             long since = leadership.vacantSince.orElse(nowNanos);
             leadership.vacantSince = Optional.of(since);
-            var placement = new LeaderPlacement(leadership.name, snapshot);
             if (!leadership.hasWork && LeaderPlacement.someoneHasWork(leadership.name, snapshot)) {
                 return;
             }
+            var placement = new LeaderPlacement(leadership.name, snapshot);
             long turn =
                     since + placement.turnOf(snapshot.self()) * timing.turn().toNanos();
             if (nowNanos - turn < 0) {

@@ -11,11 +11,6 @@ public final class KeepAliveSeedRun implements LongFunction<Optional<String>> {
 
     @Override
     public Optional<String> apply(long seed) {
-        try {
-            KvChaos.runLeaderships(seed);
-            return Optional.empty();
-        } catch (AssertionError e) {
-            return Optional.of(String.valueOf(e.getMessage()));
-        }
+        return KvChaos.findViolation(() -> KvChaos.runLeaderships(seed));
     }
 }

@@ -111,6 +111,16 @@ final class KvChaos {
         return run(seed, new KvChaos(seed, seed % 3 == 0, true));
     }
 
+    /** Returns the message of the violation that a run finds, if there is one. */
+    static Optional<String> findViolation(Runnable run) {
+        try {
+            run.run();
+            return Optional.empty();
+        } catch (AssertionError e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
     private static Outcome run(long seed, KvChaos chaos) {
         try {
             return chaos.run();

@@ -8,11 +8,6 @@ public final class TwoNodeQuorumSeedRun implements LongFunction<Optional<String>
 
     @Override
     public Optional<String> apply(long seed) {
-        try {
-            KvChaos.runTwoNodes(seed);
-            return Optional.empty();
-        } catch (AssertionError e) {
-            return Optional.of(String.valueOf(e.getMessage()));
-        }
+        return KvChaos.findViolation(() -> KvChaos.runTwoNodes(seed));
     }
 }
