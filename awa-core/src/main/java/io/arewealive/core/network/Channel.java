@@ -3,6 +3,7 @@ package io.arewealive.core.network;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.node.NodeId;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -37,7 +38,7 @@ public interface Channel extends AutoCloseable {
     /** Sends to one node; drops the frame if the node cannot be reached. */
     void send(NodeId to, Bytes body);
 
-    /** Sends to all other members of the view. */
+    /** Sends to all other members of the view and, once member addresses are set, to all connected nodes. */
     void broadcast(Bytes body);
 
     /** Replaces the addresses, in the form {@code host:port}, at which to discover other nodes. */
@@ -48,6 +49,15 @@ public interface Channel extends AutoCloseable {
      * heard again.
      */
     void setSuspectedNodes(Set<NodeId> nodes);
+
+    /**
+     * Sets the addresses in the node table, in the form {@code host:port}, at which nodes are reached from now on without a common view. Has no
+     * effect on a channel of the application.
+     *
+     * @param addresses includes this node only if its row has another address than its own
+     * @param suspendsView whether to stay in a view of its own, and to close idle connections
+     */
+    void setMemberAddresses(Map<NodeId, String> addresses, boolean suspendsView);
 
     /** Disconnects within two seconds. Idempotent. */
     @Override

@@ -2,6 +2,8 @@ package io.arewealive.core.network;
 
 import io.arewealive.node.NodeId;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jgroups.Address;
@@ -49,6 +51,19 @@ interface FrameLink {
 
     /** Replaces the set of nodes that the failure detector considers lost. */
     void setSuspectedNodes(Set<NodeId> nodes);
+
+    /** Sets the addresses in the node table; see {@link Channel#setMemberAddresses}. */
+    default void setMemberAddresses(Map<NodeId, PeerAddress> addresses, boolean suspendsView) {}
+
+    /** Returns the destination for a node that needs no view; empty if there is none. */
+    default Optional<Address> routeTo(NodeId node) {
+        return Optional.empty();
+    }
+
+    /** Returns the nodes that are connected without a view. */
+    default List<NodeAddress> routedNodes() {
+        return List.of();
+    }
 
     /** Returns the JGroups channel, for monitoring. */
     JChannel stack();

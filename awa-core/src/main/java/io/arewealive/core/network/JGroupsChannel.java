@@ -7,8 +7,10 @@ import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.node.NodeId;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -136,9 +138,8 @@ public final class JGroupsChannel implements Channel {
     @Override
     public void send(NodeId to, Bytes body) {
         if (!closed && !to.equals(options.self())) {
-            addressBook
-                    .addressOf(to)
-                    .filter(link::isReachable)
+            link.routeTo(to)
+                    .or(() -> addressBook.addressOf(to).filter(link::isReachable))
                     .ifPresent(address -> link.send(address, encode(false, body)));
         }
     }
@@ -149,7 +150,9 @@ public final class JGroupsChannel implements Channel {
             return;
         }
         byte[] frame = encode(false, body);
-        for (NodeAddress member : addressBook.memberAddresses()) {
+        Set<NodeAddress> members = new HashSet<>(addressBook.memberAddresses());
+        members.addAll(link.routedNodes());
+        for (NodeAddress member : members) {
             if (!member.node().equals(options.self()) && link.isReachable(member.address())) {
                 link.send(member.address(), frame);
             }
@@ -169,6 +172,20 @@ public final class JGroupsChannel implements Channel {
     @Override
     public void setSuspectedNodes(Set<NodeId> nodes) {
         link.setSuspectedNodes(nodes);
+    }
+
+    @Override
+    public void setMemberAddresses(Map<NodeId, String> addresses, boolean suspendsView) {
+        Map<NodeId, PeerAddress> parsed = new HashMap<>();
+        addresses.forEach((node, text) -> parsePeer(text).forEach(address -> parsed.put(node, address)));
+        link.setMemberAddresses(parsed, suspendsView);
+        // If this data directory is a copy, the original answers at the address of the row.
+        link.routeTo(options.self()).ifPresent(original -> link.send(original, encode(true, Bytes.EMPTY)));
+    }
+
+    /** Returns the nodes that have sent frames over a connection that is still open, once member addresses are set. */
+    List<NodeId> connectedNodes() {
+        return link.routedNodes().stream().map(NodeAddress::node).toList();
     }
 
     /** Returns the number of packets that were dropped because their destination did not accept them. Thread-safe. */
@@ -383,6 +400,11 @@ public final class JGroupsChannel implements Channel {
                         caller,
                         encode(true, Bytes.EMPTY)); // asks for the cluster id, long before there is a common view
             }
+        }
+
+        @Override
+        public void greetingNeeded(Address peer) {
+            link.send(peer, encode(true, Bytes.EMPTY));
         }
 
         /**

@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -45,6 +46,8 @@ final class ManagedChannel implements FrameLink {
     private final ThreadPoolExecutor lookupThreads;
     private final FramePolicy policy = new FramePolicy();
     private final FramePort frames;
+    private final ViewSwitch viewSwitch;
+    private final TableRoutes routes;
     private final TP transport;
     private final Discovery discovery;
     private final SuspicionProtocol suspicion;
@@ -60,9 +63,15 @@ final class ManagedChannel implements FrameLink {
         this.threads = threads;
         lookupThreads = threads.pool("lookup", MAX_LOOKUP_THREADS);
         frames = new FramePort(listener);
+        viewSwitch = new ViewSwitch(listener::greetingNeeded);
+        routes = new TableRoutes(
+                options.self(),
+                lookupThreads,
+                threads::nowNanos,
+                options.timing().handshake());
         if (options.transport() == Transport.TCP) {
             PeerDiscovery peers = new PeerDiscovery(lookupThreads, random, threads::nowNanos);
-            TcpTransport tcp = new TcpTransport(listener, threads, policy, options.keys(), peers::unreachable);
+            TcpTransport tcp = new TcpTransport(listener, threads, policy, options.keys(), routes, peers::unreachable);
             peers.setOwnAddresses(tcp::isSelf);
             peers.setConnectedAddresses(tcp::isConnectedTo);
             tcp.onConnect(peers::connected);
@@ -115,7 +124,7 @@ final class ManagedChannel implements FrameLink {
             if (transport instanceof TcpTransport tcp) {
                 ProtocolStack.configureAddresses(tcp, options);
             }
-            List<Protocol> protocols = new ArrayList<>(List.of(transport, frames, discovery));
+            List<Protocol> protocols = new ArrayList<>(List.of(transport, frames, viewSwitch, discovery));
             protocols.addAll(ProtocolStack.upperProtocols(options.timing(), suspicion, membership));
             JoiningChannel assembled =
                     new JoiningChannel(protocols, () -> NodeAddress.create(options.self(), options.incarnation()));
@@ -213,6 +222,27 @@ final class ManagedChannel implements FrameLink {
                 tcp.lost(nodes);
             }
         }
+    }
+
+    @Override
+    public void setMemberAddresses(Map<NodeId, PeerAddress> addresses, boolean suspendsView) {
+        if (!closed && transport instanceof TcpTransport tcp && discovery instanceof PeerDiscovery peers) {
+            routes.setAddresses(addresses);
+            viewSwitch.setSuspended(suspendsView);
+            peers.setSuspended(suspendsView);
+            suspicion.setSuspectsAll(suspendsView);
+            tcp.setViewSuspended(suspendsView);
+        }
+    }
+
+    @Override
+    public Optional<Address> routeTo(NodeId node) {
+        return routes.isUsed() ? routes.destinationOf(node) : Optional.empty();
+    }
+
+    @Override
+    public List<NodeAddress> routedNodes() {
+        return routes.connectedNodes();
     }
 
     @Override

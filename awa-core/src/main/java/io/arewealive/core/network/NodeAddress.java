@@ -6,6 +6,7 @@ import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.node.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.UUID;
 import org.jgroups.Address;
 import org.jgroups.util.ExtendedUUID;
 
@@ -25,9 +26,24 @@ record NodeAddress(Address address, NodeId node, long incarnation) {
 
     /** Creates a new address for this start. */
     static ExtendedUUID create(NodeId node, long incarnation) {
+        return identifying(ExtendedUUID.randomUUID(), node, incarnation);
+    }
+
+    /** Returns an address for whichever process of a node is running. Other nodes ignore messages to it. */
+    static ExtendedUUID ofAnyStart(NodeId node) {
+        UUID id = node.value();
+        return identifying(new ExtendedUUID(id.getMostSignificantBits(), id.getLeastSignificantBits()), node, 0);
+    }
+
+    private static ExtendedUUID identifying(ExtendedUUID address, NodeId node, long incarnation) {
         byte[] value =
                 new WireWriter(24).uuid(node.value()).i64(incarnation).toBytes().array();
-        return ExtendedUUID.randomUUID().put(KEY.clone(), value);
+        return address.put(KEY.clone(), value);
+    }
+
+    /** Returns whether this is the address of {@link #ofAnyStart}. */
+    boolean isAnyStart() {
+        return incarnation == 0 && address.equals(ofAnyStart(node));
     }
 
     /** Returns the node that an address belongs to; empty if the address does not contain one. */

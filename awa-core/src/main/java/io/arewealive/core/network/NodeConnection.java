@@ -42,6 +42,9 @@ final class NodeConnection {
     /** Sent in place of a length when the other side closes the connection. */
     private static final int CONNECTION_END = -5;
 
+    /** Sent in place of a length before an idle connection is closed, so that its end is not taken for that of the process. */
+    private static final int CONNECTION_RELEASE = -6;
+
     /** The first bytes of a TLS handshake. */
     private static final int TLS_HANDSHAKE = 0x1603;
 
@@ -53,6 +56,8 @@ final class NodeConnection {
     private final @Nullable IpAddress peer;
     private final boolean isDialled;
     private final ReentrantLock sending = new ReentrantLock();
+    private volatile boolean wasUsed = true;
+    private volatile boolean isReleased;
 
     /** Handles received packets. Called on the thread of the connection. */
     interface Receiver {
@@ -187,6 +192,11 @@ final class NodeConnection {
     private void read(Receiver receiver) {
         try {
             for (int length = in.readInt(); length != CONNECTION_END; length = in.readInt()) {
+                if (length == CONNECTION_RELEASE) {
+                    isReleased = true;
+                    return;
+                }
+                wasUsed = true;
                 receiver.receive(this, in, length);
             }
         } catch (Exception e) {
@@ -197,6 +207,7 @@ final class NodeConnection {
     }
 
     void send(byte[] data, int offset, int length) throws IOException {
+        wasUsed = true;
         sending.lock();
         try {
             out.writeInt(length);
@@ -205,6 +216,34 @@ final class NodeConnection {
         } finally {
             sending.unlock();
         }
+    }
+
+    /** Returns whether no packet has been sent or received since the last call. */
+    boolean checkIdle() {
+        boolean isIdle = !wasUsed;
+        wasUsed = false;
+        return isIdle;
+    }
+
+    /** Tells the peer that this connection is no longer needed, and closes it. Blocks if the peer has stopped reading. */
+    void release() {
+        isReleased = true;
+        sending.lock();
+        try {
+            out.writeInt(CONNECTION_RELEASE);
+            out.flush();
+            socket.setSoLinger(false, 0); // so that this is still delivered
+        } catch (IOException e) {
+            // the connection has ended already
+        } finally {
+            sending.unlock();
+        }
+        close();
+    }
+
+    /** Returns whether one of the two nodes has closed this connection because it was idle. */
+    boolean isReleased() {
+        return isReleased;
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -83,6 +84,9 @@ final class NodeServer {
 
         /** Called when a peer has connected, before its handshake. */
         default void connectionAccepted() {}
+
+        /** Called instead of {@link #connectionEnded} when a connection was closed because it was idle. */
+        default void connectionReleased(Address peer) {}
 
         /** Called when a connection to this peer has ended. */
         void connectionEnded(Address peer);
@@ -202,7 +206,8 @@ final class NodeServer {
     }
 
     private synchronized Optional<NodeConnection> established(Address peer) {
-        return Optional.ofNullable(activeConnections.get(peer)).filter(connection -> !connection.isClosed());
+        return Optional.ofNullable(activeConnections.get(peer))
+                .filter(connection -> !connection.isClosed() && !connection.isReleased());
     }
 
     /** Returns whether there is a connection to this peer. */
@@ -292,7 +297,11 @@ final class NodeServer {
         @Override
         public void ended(NodeConnection connection) {
             remove(connection);
-            uplink.connectionEnded(connection.peer());
+            if (connection.isReleased()) {
+                uplink.connectionReleased(connection.peer());
+            } else {
+                uplink.connectionEnded(connection.peer());
+            }
         }
     }
 
@@ -318,6 +327,21 @@ final class NodeServer {
         }
         dialLocks.remove(peer);
         all.forEach(NodeConnection::close);
+    }
+
+    /** Closes the connections that have been idle since the last call, on the threads of the executor. */
+    void releaseIdleConnections(Executor executor) {
+        for (NodeConnection connection : allConnections()) {
+            if (connection.checkIdle()) {
+                executor.execute(() -> release(connection));
+            }
+        }
+    }
+
+    private void release(NodeConnection connection) {
+        Future<?> limit = rules.timeoutScheduler().apply(connection::close);
+        connection.release();
+        limit.cancel(false);
     }
 
     /** Returns all current connections, active and spare. */

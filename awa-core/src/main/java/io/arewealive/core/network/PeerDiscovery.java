@@ -93,6 +93,7 @@ final class PeerDiscovery extends Discovery {
     private volatile Runnable missingListener = () -> {};
     private volatile List<PeerAddress> peers = List.of();
     private volatile @Nullable Search currentSearch;
+    private volatile boolean isSuspended;
     private int attempts;
 
     PeerDiscovery(Executor executor, RandomGenerator random, LongSupplier nanos) {
@@ -128,6 +129,14 @@ final class PeerDiscovery extends Discovery {
         missingListener = listener;
     }
 
+    /** Stops or resumes searches and calls. Thread-safe. */
+    void setSuspended(boolean suspended) {
+        isSuspended = suspended;
+        if (suspended) {
+            cancelSearch();
+        }
+    }
+
     /** Replaces the configured addresses. Thread-safe. */
     void peers(Collection<PeerAddress> addresses) {
         List<PeerAddress> former = peers;
@@ -140,7 +149,7 @@ final class PeerDiscovery extends Discovery {
     /** Sends a discovery request to the {@link AbsentNodes}. In a large cluster, a member without a connection is not absent. Does not block. */
     void callAbsentNodes() {
         View current = view;
-        if (current == null || current.getMembers().indexOf(local_addr) >= CALLERS) {
+        if (isSuspended || current == null || current.getMembers().indexOf(local_addr) >= CALLERS) {
             return;
         }
         Set<PhysicalAddress> members = Set.copyOf(rememberMembers());
@@ -184,6 +193,10 @@ final class PeerDiscovery extends Discovery {
 
     @Override
     public void findMembers(@Nullable List<Address> wanted, boolean initial, Responses responses) {
+        if (isSuspended) {
+            responses.done();
+            return;
+        }
         Search search = new Search(initial, responses, question(wanted));
         if (initial) {
             currentSearch = search;

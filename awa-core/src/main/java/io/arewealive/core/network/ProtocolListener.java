@@ -18,6 +18,12 @@ interface ProtocolListener {
     /** Called when another node has sent a discovery request to this one. */
     void discoveryRequested(Address caller);
 
+    /**
+     * Called while the view is suspended for a peer that has asked for a view, or to which this node has connected. The peer may know neither this
+     * node nor its cluster.
+     */
+    void greetingNeeded(Address peer);
+
     /** Called when a peer has connected, before its handshake. */
     void connectionAccepted();
 

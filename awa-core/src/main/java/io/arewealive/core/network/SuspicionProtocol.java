@@ -37,6 +37,7 @@ final class SuspicionProtocol extends Protocol {
     private final Set<Address> spared = new HashSet<>();
     private final Set<Address> suspected = new HashSet<>();
     private List<Address> members = List.of();
+    private boolean suspectsAll;
     private @Nullable Future<?> repeatTask;
 
     /**
@@ -54,6 +55,14 @@ final class SuspicionProtocol extends Protocol {
     /** Replaces the set of lost nodes. Thread-safe; returns immediately. */
     void lost(Set<NodeId> nodes) {
         if (updateLost(nodes)) {
+            getTransport().getTimer().execute(() -> report(false), false);
+        }
+    }
+
+    /** Sets whether to suspect all other members, so that this node ends up in a view of its own. Thread-safe; returns immediately. */
+    synchronized void setSuspectsAll(boolean all) {
+        if (suspectsAll != all) {
+            suspectsAll = all;
             getTransport().getTimer().execute(() -> report(false), false);
         }
     }
@@ -136,7 +145,7 @@ final class SuspicionProtocol extends Protocol {
         synchronized (this) {
             Set<Address> former = previousStarts();
             for (Address member : members) {
-                boolean suspect = former.contains(member) || isLost(member);
+                boolean suspect = suspectsAll || former.contains(member) || isLost(member);
                 if (!suspect) {
                     if (suspected.remove(member)) {
                         back.add(member);

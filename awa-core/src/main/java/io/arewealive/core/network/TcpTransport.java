@@ -10,7 +10,9 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -62,6 +64,9 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
 
     private static final int WAIT_FOR_ROOM_SECONDS = 2;
 
+    /** Without a view, a connection is closed when it has been idle for between one and two of these intervals. */
+    static final Duration IDLE_INTERVAL = Duration.ofSeconds(12);
+
     private static final short DISCOVERY = ClassConfigurator.getProtocolId(TCPPING.class);
 
     /** The cost of a refused packet, in microseconds of CPU time. */
@@ -70,6 +75,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     private final String nodeName;
     private final ProtocolListener uplink;
     private final Optional<ClusterKeys> keys;
+    private final TableRoutes routes;
     private final ThreadPoolExecutor senders;
     private final ThreadPoolExecutor handshakeThreads;
     private final SendQueues<PhysicalAddress> queues;
@@ -84,13 +90,16 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     private volatile Optional<NodeServer> server = Optional.empty();
     private volatile boolean closing;
     private volatile boolean isSenior = true;
+    private volatile boolean isViewSuspended;
 
     TcpTransport(
             ProtocolListener uplink,
             ChannelThreads threads,
             FramePolicy policy,
             Optional<ClusterKeys> keys,
+            TableRoutes routes,
             Consumer<PhysicalAddress> unreachable) {
+        this.routes = routes;
         this.nodeName = threads.nodeName();
         this.keys = keys;
         dialOptions = new NodeConnection.DialOptions(null, 0, 0, keys);
@@ -124,9 +133,15 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
      * view. The senior members suffice to find other nodes.
      */
     void wakeTimerIfSenior() {
-        if (isSenior) {
+        if (isSenior && !isViewSuspended) {
             restingTimer.wake();
         }
+    }
+
+    /** Sets whether the view is suspended. Idle connections are then closed. Thread-safe. */
+    void setViewSuspended(boolean suspended) {
+        isViewSuspended = suspended;
+        wakeTimerIfSenior();
     }
 
     /** Returns the port that this node listens on, or 0 before the start. */
@@ -244,6 +259,12 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     /** Drops messages to a destination whose physical address is unknown, and requests that address. JGroups would also log a warning. */
     @Override
     protected void sendTo(Address destination, byte[] data, int offset, int length) {
+        Optional<NodeId> anyStart = routes.isUsed() ? anyStartOf(destination) : Optional.empty();
+        if (anyStart.isPresent()) {
+            byte[] packet = Arrays.copyOfRange(data, offset, offset + length);
+            routes.withAddressOf(anyStart.get(), row -> sendUnicast(row, packet, 0, length));
+            return;
+        }
         PhysicalAddress place =
                 destination instanceof PhysicalAddress physical ? physical : getPhysicalAddressFromCache(destination);
         if (place != null) {
@@ -251,6 +272,10 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         } else if (who_has_cache.addIfAbsentOrExpired(destination)) {
             fetchResponsesFromDiscoveryProtocol(List.of(destination)).done();
         }
+    }
+
+    private static Optional<NodeId> anyStartOf(Address address) {
+        return NodeAddress.of(address).filter(NodeAddress::isAnyStart).map(NodeAddress::node);
     }
 
     /**
@@ -272,7 +297,12 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
 
     /** Replaces the set of nodes that this node considers lost. Thread-safe; returns immediately and closes their connections later. */
     void lost(Set<NodeId> nodes) {
+        Set<NodeId> newlyLost = new HashSet<>(nodes);
+        newlyLost.removeAll(lost);
         lost = Set.copyOf(nodes);
+        if (isViewSuspended) {
+            getTimer().execute(() -> routes.peersOf(newlyLost).forEach(this::disconnect), false);
+        }
         wakeTimerIfSenior();
         getTimer().execute(this::closeLostConnections, false);
     }
@@ -287,10 +317,12 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
             }
             gone.forEach(formerMembers::remove);
         }
-        for (Address address : gone) {
-            queues.clear((PhysicalAddress) address);
-            server.ifPresent(each -> each.drop(address));
-        }
+        gone.forEach(this::disconnect);
+    }
+
+    private void disconnect(Address peer) {
+        queues.clear((PhysicalAddress) peer);
+        server.ifPresent(each -> each.drop(peer));
     }
 
     /** Returns whether all nodes at this address are lost. */
@@ -309,11 +341,21 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     }
 
     @Override
+    public void connectionReleased(Address peer) {
+        if (!isConnectedTo(peer)) {
+            routes.connectionEnded(peer);
+        }
+    }
+
+    @Override
     public void connectionEnded(Address peer) {
         if (closing || isConnectedTo(peer)) {
             return;
         }
-        restingTimer.wake(); // this node may have been removed from the view
+        routes.connectionEnded(peer);
+        if (!isViewSuspended) {
+            restingTimer.wake(); // this node may have been removed from the view
+        }
         Set<Address> there = new HashSet<>(logical_addr_cache.keySet());
         there.removeIf(address -> !peer.equals(logical_addr_cache.get(address)));
         if (!Collections.disjoint(there, members)) {
@@ -365,7 +407,8 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
             // a message to a physical address has arrived at the right node, whatever logical address the sender knows
             boolean forUs = packet.multicast()
                     || message.getDest() instanceof PhysicalAddress
-                    || !unicastDestMismatch(message.getDest());
+                    || !unicastDestMismatch(message.getDest())
+                    || isForAnyStartOfThisNode(message);
             if (forUs && !Objects.equals(message.getSrc(), local_addr)) {
                 learnAddress(message, from);
                 msg_processing_policy.process(message, message.isFlagSet(Message.Flag.OOB));
@@ -373,11 +416,21 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         });
     }
 
-    /** Learns where the sender of a frame listens, so that it can be answered before it is in the view. */
+    private boolean isForAnyStartOfThisNode(Message message) {
+        Optional<NodeId> addressee = anyStartOf(message.getDest());
+        return addressee.isPresent()
+                && addressee.equals(NodeAddress.of(local_addr).map(NodeAddress::node));
+    }
+
+    /** Learns where the sender of a frame listens, so that it can be answered without a common view. Without a view, this applies to all messages. */
     private void learnAddress(Message message, NodeConnection from) {
         Address sender = message.getSrc();
-        if (sender != null && FramePort.isFrame(message) && logical_addr_cache.get(sender) == null) {
+        boolean isFrame = FramePort.isFrame(message);
+        if (sender != null && (isFrame || isViewSuspended) && logical_addr_cache.get(sender) == null) {
             boolean unused = addPhysicalAddressToCache(sender, from.peer(), false);
+        }
+        if (sender != null && isFrame && routes.isUsed()) {
+            routes.received(sender, from.peer());
         }
     }
 
@@ -427,6 +480,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         server = Optional.of(made);
         super.start();
         keys.ifPresent(each -> watchKeyFile(each, made));
+        releaseIdleConnections(made);
     }
 
     @Override
@@ -480,6 +534,16 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         Future<?> unused = getTimer().schedule(renewal, NonMemberLimits.PERIOD_MILLIS, TimeUnit.MILLISECONDS, false);
     }
 
+    private void releaseIdleConnections(NodeServer made) {
+        Runnable release = () -> {
+            if (isViewSuspended) {
+                made.releaseIdleConnections(getTimer()::execute);
+            }
+        };
+        long millis = IDLE_INTERVAL.toMillis();
+        Future<?> unused = getTimer().scheduleWithFixedDelay(release, millis, millis, TimeUnit.MILLISECONDS, false);
+    }
+
     private void watchKeyFile(ClusterKeys each, NodeServer made) {
         var watch = new KeyFileWatch(nodeName, each, made, why -> uplink.refused("this node", "keys: " + why));
         Future<?> unused = getTimer()
@@ -493,6 +557,9 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
 
     @Override
     public boolean isMember(Address peer) {
+        if (routes.isUsed() && routes.isMember(peer)) {
+            return true;
+        }
         synchronized (connectedMembers) {
             return connectedMembers.contains(peer);
         }
@@ -509,7 +576,9 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         }
         int offset = packet.arrayOffset() + packet.position();
         boolean hasConnected = server.get().send(destination, packet.array(), offset, packet.remaining());
-        if (hasConnected) {
+        if (hasConnected && isViewSuspended) {
+            uplink.greetingNeeded(destination);
+        } else if (hasConnected) {
             connectListener.accept(destination);
         }
     }

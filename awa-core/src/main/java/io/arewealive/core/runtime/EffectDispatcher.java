@@ -69,6 +69,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
                 || effect instanceof Effect.Broadcast
                 || effect instanceof Effect.SetSuspectedNodes
                 || effect instanceof Effect.SetPeers
+                || effect instanceof Effect.SetMemberAddresses
                 || effect instanceof Effect.Dial) {
             try {
                 send(effect);
@@ -108,6 +109,8 @@ public final class EffectDispatcher implements Consumer<Effect> {
         } else if (effect instanceof Effect.SetPeers peers) {
             channel.setPeers(peers.addresses());
             channel.join(); // only now are the addresses known
+        } else if (effect instanceof Effect.SetMemberAddresses members) {
+            channel.setMemberAddresses(members.addresses(), members.suspendsView());
         } else if (effect instanceof Effect.Dial dial) {
             reachability.check(dial);
         }

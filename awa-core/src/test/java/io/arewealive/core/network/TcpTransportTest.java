@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.Mockito.mock;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.node.NodeId;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Optional;
 import org.jgroups.Address;
 import org.jgroups.Event;
@@ -23,8 +25,9 @@ class TcpTransportTest {
     @ValueSource(booleans = {true, false})
     void recognizesMemberWhetherItsAddressArrivesBeforeOrAfterTheView(boolean addressFirst) throws Exception {
         var threads = new ChannelThreads("n", new Threads("n", System::nanoTime));
-        var transport =
-                new TcpTransport(mock(ProtocolListener.class), threads, new FramePolicy(), Optional.empty(), to -> {});
+        var routes = new TableRoutes(NodeId.random(), Runnable::run, System::nanoTime, Duration.ZERO);
+        var transport = new TcpTransport(
+                mock(ProtocolListener.class), threads, new FramePolicy(), Optional.empty(), routes, to -> {});
         ProtocolStack.configure(transport, threads);
         transport.setUpProtocol(mock(Protocol.class));
         transport.getThreadPool().init();

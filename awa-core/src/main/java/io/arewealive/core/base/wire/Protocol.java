@@ -28,8 +28,11 @@ public final class Protocol {
     /** From this version on, most renewals of the leases of leaderships are not written to the log. */
     public static final int KEEP_ALIVES = 6;
 
+    /** From this version on, a cluster of more than twenty nodes has no JGroups view, and observers report to the leader through other nodes. */
+    public static final int NO_VIEW = 7;
+
     /** The version of this software. */
-    public static final int VERSION = 6;
+    public static final int VERSION = 7;
 
     private Protocol() {}
 }

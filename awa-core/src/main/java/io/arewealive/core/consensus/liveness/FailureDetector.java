@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -43,9 +42,6 @@ public final class FailureDetector {
     /** The maximum extension of the limits, in multiples of {@code suspect}. */
     private static final int MAX_EXTENSION = 4;
 
-    /** The additional silence that a starting node is allowed, in multiples of {@code suspect}. */
-    private static final int STARTING_EXTENSION = 8;
-
     /** How long messages of a closed connection may still arrive from other threads. */
     private static final long LATE_MESSAGE_NANOS = Duration.ofMillis(10).toNanos();
 
@@ -57,7 +53,7 @@ public final class FailureDetector {
     private final Map<NodeId, Peer> peers = new HashMap<>();
     private final NavigableSet<NodeId> nodes = new TreeSet<>();
     private final Set<NodeId> monitored = new TreeSet<>();
-    private final Set<NodeId> starting = new HashSet<>();
+    private final Map<NodeId, Long> allowanceNanos = new HashMap<>();
     private LivenessTiming timing;
     private long extensionNanos;
     private long extendedAtNanos;
@@ -81,7 +77,7 @@ public final class FailureDetector {
         peers.keySet().retainAll(permanentByNode.keySet());
         monitored.retainAll(permanentByNode.keySet());
         nodes.retainAll(permanentByNode.keySet());
-        starting.retainAll(permanentByNode.keySet());
+        allowanceNanos.keySet().retainAll(permanentByNode.keySet());
         permanentByNode.keySet().stream().filter(id -> !peers.containsKey(id)).forEach(id -> {
             nodes.add(id);
             monitored.add(id);
@@ -102,18 +98,19 @@ public final class FailureDetector {
             Peer peer = peers.get(id);
             if (peer != null && monitored.add(id) && peer.isExpected()) {
                 peers.put(id, peer.silentFrom(now.nanos() + graceNanos));
+                allowanceNanos.remove(id); // it is from an earlier contact
                 added.add(id);
             }
         }
         return added;
     }
 
-    /** Sets whether a node is still starting. A JVM that loads its classes and replays the log on a busy host is silent for seconds. */
-    public void setStarting(NodeId id, boolean isStarting) {
-        if (isStarting) {
-            starting.add(id);
+    /** Sets how much longer than others a node may be silent. */
+    public void setAllowance(NodeId id, long nanos) {
+        if (nanos > 0) {
+            allowanceNanos.put(id, nanos);
         } else {
-            starting.remove(id);
+            allowanceNanos.remove(id);
         }
     }
 
@@ -300,10 +297,8 @@ public final class FailureDetector {
         long silent = peer.lastHeartbeatNanos()
                 + peer.excusedNanos()
                 + timing.suspect().toNanos()
-                + extension;
-        if (starting.contains(peer.id())) {
-            silent += STARTING_EXTENSION * timing.suspect().toNanos();
-        }
+                + extension
+                + allowanceNanos.getOrDefault(peer.id(), 0L);
         if (peer.state() == NodeState.SUSPECT) {
             silent += timing.confirm().toNanos();
         }

@@ -1,5 +1,7 @@
 package io.arewealive.core.consensus.liveness;
 
+import io.arewealive.core.consensus.state.NodeConditions;
+
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 
@@ -125,5 +127,10 @@ public record Peer(
                 excusedNanos,
                 lastHeartbeatMillis,
                 closedNanos);
+    }
+
+    /** Returns whether the node has stopped answering, although it is not known to have ended or left. */
+    public boolean isSilent() {
+        return state == NodeState.SUSPECT || (state == NodeState.OFFLINE && !reason.equals(NodeConditions.PROCESS_ENDED));
     }
 }

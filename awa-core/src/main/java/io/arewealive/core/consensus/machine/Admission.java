@@ -66,7 +66,7 @@ final class Admission {
                 .map(Node::id)
                 .filter(id -> !id.equals(joining.id())
                         && context.state.nodeCondition(id).isEmpty())
-                .filter(id -> id.equals(context.self()) || context.view.contains(id))
+                .filter(id -> context.isOnline(id) || context.view.contains(id))
                 .isPresent();
     }
 

@@ -30,6 +30,7 @@ final class DistantNodes {
     private boolean hadQuorum;
     private long lastQuorumNanos;
     private long rejoinedNanos;
+    private long keepLossesUntilNanos;
 
     /** Identifies a failure decision: each outage has its own beginning. */
     private record Decision(NodeState state, long awaySinceMillis) {}
@@ -40,6 +41,7 @@ final class DistantNodes {
         this.presence = presence;
         this.lastQuorumNanos = context.now.nanos();
         this.rejoinedNanos = context.now.nanos();
+        this.keepLossesUntilNanos = context.now.nanos();
     }
 
     /** Reports whether this node has a quorum. A loss that is as short as an election does not outdate the log. */
@@ -49,6 +51,11 @@ final class DistantNodes {
                 && !hadQuorum
                 && now - lastQuorumNanos > context.tuning.liveness().suspect().toNanos()) {
             rejoinedNanos = now + REJOIN_NANOS;
+            neighbours.rejoined();
+        }
+        if (hasQuorum && !hadQuorum) {
+            keepLossesUntilNanos =
+                    now + REJOIN_NANOS; // those passed on during an election, which the new leader is about to record
         }
         if (hadQuorum) {
             lastQuorumNanos = now;
@@ -59,6 +66,7 @@ final class DistantNodes {
     /** Takes over the failure decisions. Call only while this node has caught up with the log. */
     void followLog() {
         boolean isRejoining = context.now.nanos() - rejoinedNanos < 0;
+        boolean keepsLosses = context.now.nanos() - keepLossesUntilNanos < 0;
         decisionsSeen.keySet().retainAll(context.liveness.nodes());
         for (Peer peer : context.liveness.peers()) {
             context.state.nodeCondition(peer.id()).ifPresent(condition -> {
@@ -68,7 +76,9 @@ final class DistantNodes {
                 var decision = new Decision(condition.state(), condition.awaySinceMillis());
                 Decision before = decisionsSeen.put(peer.id(), decision);
                 boolean isNew = before != null && !before.equals(decision);
-                takeOver(new Observation(peer.id(), condition.state(), condition.reason()), isNew);
+                if (isNew || !keepsLosses || peer.state() != NodeState.OFFLINE) {
+                    takeOver(new Observation(peer.id(), condition.state(), condition.reason()), isNew);
+                }
             });
         }
     }

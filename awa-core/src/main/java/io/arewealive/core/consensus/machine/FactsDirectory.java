@@ -20,6 +20,7 @@ import java.util.TreeMap;
 final class FactsDirectory {
     private final MachineContext context;
     private final StatusPolling statusPolling;
+    private final TreeRouting routing;
     private final Map<NodeId, Listed> entries = new TreeMap<>();
     private long term;
     private long lastChange;
@@ -30,7 +31,8 @@ final class FactsDirectory {
 
     private record Listed(Summary summary, long change, NodeFacts facts, long receivedNanos) {}
 
-    FactsDirectory(MachineContext context, StatusPolling statusPolling) {
+    FactsDirectory(MachineContext context, StatusPolling statusPolling, TreeRouting routing) {
+        this.routing = routing;
         this.context = context;
         this.statusPolling = statusPolling;
     }
@@ -44,6 +46,14 @@ final class FactsDirectory {
     void resetForEpoch() {
         term = 0;
         cursor = FactsCursor.START;
+    }
+
+    /** Returns whether a later report of the same process has arrived already, on another path. */
+    boolean isOvertaken(NodeId from, long incarnation, Report report) {
+        Listed latest = entries.get(from);
+        return latest != null
+                && latest.summary().incarnation() == incarnation
+                && latest.facts().uptimeMillis() > report.facts().uptimeMillis();
     }
 
     /** Handles a report on the leader. */
@@ -66,7 +76,7 @@ final class FactsDirectory {
                 changed.add(new ReportedFacts(node, ageMillis, entry.summary().lag(), entry.facts()));
             }
         });
-        context.send(from, new FactsUpdate(new FactsCursor(term, lastChange), changed));
+        routing.reply(from, new FactsUpdate(new FactsCursor(term, lastChange), changed));
     }
 
     private void list(NodeId node, long incarnation, NodeFacts facts) {

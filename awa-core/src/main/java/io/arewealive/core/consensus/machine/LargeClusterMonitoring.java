@@ -6,6 +6,7 @@ import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.NodeConditions;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -26,9 +27,12 @@ final class LargeClusterMonitoring {
     private static final long SETTLING_NANOS = Duration.ofSeconds(15).toNanos();
 
     private final MachineContext context;
+    private final StatusPolling statusPolling;
     private final NodePresence presence;
     private final LeaderDuties duties;
     private final FailureConfirmation confirmation;
+    private final ViewSuspension viewSuspension;
+    private final AbsentNodePings absentNodePings;
     private final Neighbours neighbours;
     private final DistantNodes distantNodes;
     private final FactsDirectory factsDirectory;
@@ -40,7 +44,7 @@ final class LargeClusterMonitoring {
     private long nextUpdateNanos;
     private long unsettledUntilNanos;
 
-    /** Whether the table or the view has more than six nodes. Otherwise nothing here is needed. */
+    /** Whether the table or the view has more than six nodes, or the view has ever been suspended. Otherwise nothing here is needed. */
     private boolean isActive;
 
     /** What the selection depends on, in a form that is cheap to compare in every step. */
@@ -57,15 +61,19 @@ final class LargeClusterMonitoring {
             StatusPolling statusPolling,
             NodePresence presence,
             LeaderDuties duties,
-            FailureConfirmation confirmation) {
+            FailureConfirmation confirmation,
+            TreeRouting routing) {
         this.context = context;
+        this.statusPolling = statusPolling;
         this.presence = presence;
         this.duties = duties;
         this.confirmation = confirmation;
-        this.neighbours = new Neighbours(context, statusPolling);
+        this.viewSuspension = new ViewSuspension(context);
+        this.absentNodePings = new AbsentNodePings(context, statusPolling);
+        this.neighbours = new Neighbours(context, statusPolling, absentNodePings);
         this.distantNodes = new DistantNodes(context, neighbours, presence);
-        this.factsDirectory = new FactsDirectory(context, statusPolling);
-        this.reports = new LeaderReports(context, statusPolling, factsDirectory);
+        this.factsDirectory = new FactsDirectory(context, statusPolling, routing);
+        this.reports = new LeaderReports(context, statusPolling, factsDirectory, routing);
         this.relay = new ObservationRelay(context, neighbours, distantNodes);
         this.pullTree = new PullTree(context);
         presence.onObservation(transition -> {
@@ -85,7 +93,8 @@ final class LargeClusterMonitoring {
     void received(NodeId from, long incarnation, MonitoringMessage message) {
         if (message instanceof MonitoringMessage.Report report
                 && context.isLeader()
-                && context.liveness.peer(from).isPresent()) {
+                && context.liveness.peer(from).isPresent()
+                && !factsDirectory.isOvertaken(from, incarnation, report)) {
             factsDirectory.reported(from, incarnation, report);
             if (confirmation.reported(from, report.observations())) {
                 basis = Optional.empty();
@@ -94,6 +103,7 @@ final class LargeClusterMonitoring {
             report.observations().stream()
                     .filter(each -> each.reason().equals(NodeConditions.PROCESS_ENDED))
                     .forEach(this::checkProcess);
+            report.observations().forEach(this::checkReturn);
         } else if (message instanceof MonitoringMessage.FactsUpdate update) {
             factsDirectory.updated(update);
         } else if (message instanceof MonitoringMessage.Relay relayed) {
@@ -114,10 +124,18 @@ final class LargeClusterMonitoring {
         }
     }
 
+    /** Lets the leader ask a node that is reported to be back. With a view, it asks when the node appears there. */
+    private void checkReturn(MonitoringMessage.Observation observation) {
+        NodeId node = observation.node();
+        if (context.isViewSuspended && observation.state() == NodeState.ONLINE && !context.isOnline(node)) {
+            statusPolling.ask(node);
+        }
+    }
+
     /** Asks the leader for the latest facts of the distant nodes. */
     void refreshFacts() {
         if (context.isLargeCluster) {
-            reports.send();
+            reports.sendDirectly();
         }
     }
 
@@ -128,7 +146,8 @@ final class LargeClusterMonitoring {
 
     void tick() {
         boolean wasActive = isActive;
-        isActive = Math.max(context.liveness.nodes().size() + 1, context.view.size()) > Ring.MAX_SMALL_CLUSTER;
+        isActive = Math.max(context.liveness.nodes().size() + 1, context.view.size()) > Ring.MAX_SMALL_CLUSTER
+                || viewSuspension.wasEverSuspended();
         if (!isActive && !wasActive) {
             return;
         }
@@ -140,12 +159,14 @@ final class LargeClusterMonitoring {
             update();
         }
         reports.tick();
+        absentNodePings.tick();
         relay.tick();
     }
 
     private void update() {
         boolean hasQuorum = hasQuorum();
         distantNodes.setQuorum(hasQuorum);
+        viewSuspension.update();
         neighbours.updateSize();
         Set<NodeId> examined = confirmation.nodesToExamine();
         neighbours.select(examined);

@@ -1,9 +1,13 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.consensus.liveness.Peer;
+
+import io.arewealive.core.consensus.state.NodeConditions;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
 import io.arewealive.core.consensus.step.MonitoringMessage.Report;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +25,18 @@ final class LeaderReports {
     private final MachineContext context;
     private final StatusPolling statusPolling;
     private final FactsDirectory factsDirectory;
+    private final TreeRouting routing;
     private List<Observation> observations = List.of();
     private Optional<NodeId> receiver = Optional.empty();
     private DiskState reportedDisk = DiskState.WORKS;
+    private boolean hasNews;
+    private boolean hadQuorum;
+    private long quorumRegainedNanos;
     private long nextNanos;
 
-    LeaderReports(MachineContext context, StatusPolling statusPolling, FactsDirectory factsDirectory) {
+    LeaderReports(
+            MachineContext context, StatusPolling statusPolling, FactsDirectory factsDirectory, TreeRouting routing) {
+        this.routing = routing;
         this.context = context;
         this.statusPolling = statusPolling;
         this.factsDirectory = factsDirectory;
@@ -43,6 +53,7 @@ final class LeaderReports {
                 || observations.stream().anyMatch(sent -> isRetracted(sent, differing));
         observations = differing;
         if (needsReport) {
+            hasNews = true;
             nextNanos = context.now.nanos();
         }
     }
@@ -53,19 +64,47 @@ final class LeaderReports {
     }
 
     void tick() {
-        boolean leaderLacksObservations = !observations.isEmpty() && !receiver.equals(context.raft.leader());
+        boolean hasRegainedQuorum = context.raft.quorum() && !hadQuorum;
+        hadQuorum = context.raft.quorum();
+        if (hasRegainedQuorum) {
+            quorumRegainedNanos = context.now.nanos();
+        }
+        boolean leaderLacksObservations =
+                !observations.isEmpty() && (hasRegainedQuorum || !receiver.equals(context.raft.leader()));
         if (context.now.nanos() - nextNanos >= 0 || leaderLacksObservations || reportedDisk != context.disk) {
-            send();
+            takeReport().ifPresent(this::send);
         }
     }
 
-    /** Sends a report now, if another node is the leader. */
-    void send() {
-        receiver = context.raft.leader();
-        if (context.caughtUp && !context.leaving && !context.isLeader() && receiver.isPresent()) {
-            reportedDisk = context.disk;
-            nextNanos = context.now.nanos() + (observations.isEmpty() ? FACTS_INTERVAL_NANOS : REPEAT_NANOS);
-            context.send(receiver.get(), new Report(observations, factsDirectory.cursor(), statusPolling.ownFacts()));
+    /** Prefers the tree, whose connections are open. Observations also go directly if the tree may be broken, or the first report had no effect. */
+    private void send(Report report) {
+        boolean isRepeated = !hasNews && !observations.isEmpty();
+        boolean isRepairing = context.now.nanos() - quorumRegainedNanos < REPEAT_NANOS;
+        boolean isTreeInDoubt = observations.stream().anyMatch(each -> isRepairing || mayAffectTree(each));
+        if (!routing.sendUpward(report, hasNews || isRepeated) || isRepeated || isTreeInDoubt) {
+            context.send(receiver.orElseThrow(), report);
         }
+        hasNews = false;
+    }
+
+    /** Silence may be a partition. A node that starts, stops or crashes affects only the paths that lead through it. */
+    private boolean mayAffectTree(Observation observation) {
+        return context.liveness.peer(observation.node()).filter(Peer::isSilent).isPresent() || routing.mayLeadThrough(observation.node());
+    }
+
+    /** Sends a report now, ahead of any further message to the leader. */
+    void sendDirectly() {
+        takeReport().ifPresent(report -> context.send(receiver.orElseThrow(), report));
+    }
+
+    /** Returns the current report and schedules the next one; empty unless another node is the leader. */
+    private Optional<Report> takeReport() {
+        receiver = context.raft.leader();
+        if (!context.caughtUp || context.leaving || context.isLeader() || receiver.isEmpty()) {
+            return Optional.empty();
+        }
+        reportedDisk = context.disk;
+        nextNanos = context.now.nanos() + (observations.isEmpty() ? FACTS_INTERVAL_NANOS : REPEAT_NANOS);
+        return Optional.of(new Report(observations, factsDirectory.cursor(), statusPolling.ownFacts()));
     }
 }

@@ -36,7 +36,9 @@ import java.util.function.Predicate;
 /** State shared by the parts of a node's machine during a step: current knowledge, time and outgoing effects. Makes no decisions. */
 final class MachineContext {
 
-    private static final long STARTUP_NANOS = Duration.ofSeconds(5).toNanos();
+    /** For how long after its start a node reports no pauses. */
+    static final long STARTUP_NANOS = Duration.ofSeconds(5).toNanos();
+
     private static final long LONG_AGO_NANOS = Duration.ofHours(1).toNanos();
     private static final long PAUSE_REPORT_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -77,6 +79,9 @@ final class MachineContext {
     List<NodeId> otherNodes = List.of();
     /** Whether this node monitors only its {@link Neighbours}. */
     boolean isLargeCluster;
+
+    /** Whether the cluster is too large for a view; see {@link ViewSuspension}. The view then contains only this node. */
+    boolean isViewSuspended;
 
     /** Whether this node has to monitor all others, however many there are. */
     boolean monitorsAllNodes;
@@ -319,6 +324,12 @@ final class MachineContext {
         return Optional.ofNullable(facts.get(id)).map(NodeFacts::protocol).orElseGet(() -> state.protocol(id));
     }
 
+    /** Returns whether a node runs a version before this one. The first protocol version in the log also means "not recorded yet". */
+    boolean isKnownToLack(NodeId id, int version) {
+        int known = protocol(id);
+        return known < version && (known > Protocol.FIRST || facts.containsKey(id));
+    }
+
     /**
      * Returns why a feature cannot be used yet: a node in the table does not support it. Empty if all nodes do.
      *
@@ -367,6 +378,11 @@ final class MachineContext {
         view = members;
         otherNodes = members.stream().filter(node -> !node.equals(self())).toList();
         lastSentNanos.keySet().retainAll(members);
+    }
+
+    /** Forgets the send times of the nodes that are neither in the view nor among these. */
+    void retainSendTimes(Set<NodeId> nodes) {
+        lastSentNanos.keySet().removeIf(node -> !nodes.contains(node) && !view.contains(node));
     }
 
     void raft(RaftInput input) {

@@ -39,12 +39,14 @@ final class Neighbours {
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
+    private final AbsentNodePings absentNodePings;
     private final Set<NodeId> disputed = new HashSet<>();
     private final Map<NodeId, Long> lostNanos = new HashMap<>();
     private final Map<NodeId, Long> pingedNanos = new BoundedMap<>(NodeTableState.MAX_NODES);
     private Set<NodeId> ring = Set.of();
 
-    Neighbours(MachineContext context, StatusPolling statusPolling) {
+    Neighbours(MachineContext context, StatusPolling statusPolling, AbsentNodePings absentNodePings) {
+        this.absentNodePings = absentNodePings;
         this.context = context;
         this.statusPolling = statusPolling;
     }
@@ -85,6 +87,16 @@ final class Neighbours {
         }
     }
 
+    /**
+     * Gives up the losses that this node has observed on its side of a partition. Without a view, nothing tells it that those nodes are back, and
+     * asking would need a connection to each.
+     */
+    void rejoined() {
+        if (context.isViewSuspended) {
+            disputed.removeIf(node -> !context.liveness.isOnline(node));
+        }
+    }
+
     /** Returns whether this node relies on its own observation of a node. */
     boolean isMonitored(NodeId node) {
         return context.liveness.isMonitored(node) || disputed.contains(node);
@@ -92,22 +104,16 @@ final class Neighbours {
 
     /** Determines whether the cluster is large. */
     void updateSize() {
-        boolean isMember = context.isInTable();
-        int running = isMember ? 1 : context.view.size();
+        boolean usesTable = context.isInTable() || context.isViewSuspended;
+        int running = usesTable ? 1 : context.view.size();
         boolean needsAll = context.monitorsAllNodes;
         for (Peer peer : context.liveness.peers()) {
             if (peer.isExpected() || context.view.contains(peer.id()) || context.isPresumedRunning(peer)) {
-                running += isMember ? 1 : 0;
-                needsAll |= expectsAllHeartbeats(peer.id());
+                running += usesTable ? 1 : 0;
+                needsAll |= context.isKnownToLack(peer.id(), Protocol.NEIGHBOURS);
             }
         }
         context.isLargeCluster = running > Ring.MAX_SMALL_CLUSTER && !needsAll;
-    }
-
-    /** Returns whether a node runs a version that monitors all nodes. The first protocol version in the log also means "not recorded yet". */
-    private boolean expectsAllHeartbeats(NodeId node) {
-        int version = context.protocol(node);
-        return version < Protocol.NEIGHBOURS && (version > Protocol.FIRST || context.facts.containsKey(node));
     }
 
     /**
@@ -131,17 +137,27 @@ final class Neighbours {
         monitored.addAll(disputed);
         monitored.addAll(examined);
         monitored.addAll(fellowVoters());
+monitored.addAll(upstreamsInDoubt());
         boolean isUrgent = !lostNanos.isEmpty() || !examined.isEmpty() || !context.isLargeCluster;
         context.liveness
                 .monitorOnly(monitored, context.now, isUrgent ? 0 : GRACE_SUSPECTS * suspect)
                 .forEach(statusPolling::ask);
 
-        monitored.removeIf(node -> !context.view.contains(node) && !context.liveness.isOnline(node));
+        monitored.removeIf(node -> !context.view.contains(node)
+                && context.liveness.peer(node).filter(Peer::isExpected).isEmpty());
         monitored.stream()
                 .filter(node -> !context.liveness.isOnline(node) && !context.selectedReceivers.contains(node))
                 .forEach(statusPolling::ask);
         monitored.addAll(pingedNanos.keySet());
         context.selectedReceivers = List.copyOf(monitored);
+    }
+
+    /** A neighbour that has fallen silent may indicate a partition. An idle pull would take seconds to find its source on the other side. */
+    private List<NodeId> upstreamsInDoubt() {
+        boolean hasSilentNeighbour = lostNanos.keySet().stream()
+                .flatMap(node -> context.liveness.peer(node).stream())
+                .anyMatch(Peer::isSilent);
+        return hasSilentNeighbour ? context.preferredUpstreams : List.of();
     }
 
     private List<NodeId> fellowVoters() {
@@ -158,7 +174,7 @@ final class Neighbours {
         if (peer.state() == NodeState.ONLINE) {
             return context.wasHeardRecently(peer) ? Ring.Presence.HEARD : Ring.Presence.PRESUMED;
         }
-        if (context.isPresumedRunning(peer)) {
+        if (context.isPresumedRunning(peer) && !absentNodePings.isOverdue(node)) {
             return Ring.Presence.PRESUMED;
         }
         return lostNanos.containsKey(node) ? Ring.Presence.JUST_LOST : Ring.Presence.ABSENT;

@@ -15,6 +15,7 @@ import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Now;
+import io.arewealive.core.consensus.step.RoutedMessage;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
@@ -59,6 +60,7 @@ public final class NodeMachine {
     private final SnapshotPublisher publisher;
     private final NodePresence presence;
     private final LargeClusterMonitoring largeCluster;
+    private final TreeRouting routing;
     private final AlertTimers alertTimers;
     private final OwnRowUpdates ownRowUpdates;
     private final Replication replication;
@@ -111,7 +113,8 @@ public final class NodeMachine {
         this.statusBuilder = new StatusBuilder(context, quorum, problems);
         this.publisher = new SnapshotPublisher(context, statusBuilder);
         this.presence = new NodePresence(context, statusPolling, duties);
-        this.largeCluster = new LargeClusterMonitoring(context, statusPolling, presence, duties, confirmation);
+        this.routing = new TreeRouting(context);
+        this.largeCluster = new LargeClusterMonitoring(context, statusPolling, presence, duties, confirmation, routing);
         this.alertTimers = new AlertTimers(context, submissions, duties, presence);
         this.ownRowUpdates = new OwnRowUpdates(context, submissions, duties, problems);
         this.linearReads = new LinearReads(context, quorum);
@@ -129,7 +132,8 @@ public final class NodeMachine {
                         duties,
                         ownRowUpdates,
                         problems,
-                        databaseUpdates));
+                        databaseUpdates,
+                        routing));
         this.discovery =
                 setup.arrival().discovery().map(given -> new DatabaseDiscovery(context, given, replication, random));
         this.logNotices = new LogNotices(context, quorum);
@@ -485,6 +489,8 @@ public final class NodeMachine {
                 factsFrom(from, report.facts(), staleVoters.received(from, incarnation, report.facts()));
             }
             largeCluster.received(from, incarnation, monitoring);
+        } else if (message instanceof RoutedMessage routed) {
+            routing.received(from, incarnation, routed, this::handleMessage);
         } else if (message instanceof Message.PingReply answer) {
             factsFrom(from, answer.facts(), staleVoters.answered(from, incarnation, answer));
             statusPolling.answered(from, answer);

@@ -17,6 +17,7 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -34,7 +36,13 @@ import java.util.function.Consumer;
  */
 final class NodePresence {
     private static final long LASTING_LOSS_MILLIS = 10_000;
-    private static final long MAX_STARTING_MILLIS = 60_000;
+
+    /** Without a view, a loss only closes the connection. That is worth doing early, because TCP retransmits at growing intervals. */
+    private static final long LASTING_LOSS_WITHOUT_VIEW_MILLIS = 2_000;
+
+    private static final long MAX_CATCH_UP_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final int MAX_ALLOWANCE_SUSPECTS = 8;
+    private static final int ALLOWANCE_PER_PAUSE = 6;
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
@@ -124,7 +132,7 @@ final class NodePresence {
 
     /** Adds nodes from which this one may pull as long as it knows no others. */
     void addContacts(List<NodeId> nodes) {
-        if (contacts.addAll(nodes) && context.isLargeCluster) {
+        if (contacts.addAll(nodes) && pullsFromContacts()) {
             reportReachable();
         }
     }
@@ -144,7 +152,7 @@ final class NodePresence {
         if (context.state.table().find(from).isPresent()) {
             context.factsReceipts.put(from, new MachineContext.FactsReceipt(context.now.nanos(), context.lagOf(facts)));
 
-            context.liveness.setStarting(from, isStarting(from, facts));
+            context.liveness.setAllowance(from, allowanceNanos(from, facts));
             if (facts.differsFrom(context.facts.put(from, facts))) {
                 context.changes.addRows(List.of(from));
             }
@@ -154,13 +162,24 @@ final class NodePresence {
         }
     }
 
-    /** Returns whether an observer of a large cluster is catching up after its start. A false alarm there costs all nodes an event. */
-    private boolean isStarting(NodeId node, NodeFacts facts) {
-        return context.isLargeCluster
-                && context.raft.quorum()
-                && !facts.synced()
-                && facts.uptimeMillis() < MAX_STARTING_MILLIS
-                && !context.raft.membership().isVoter(node);
+    /**
+     * Returns how much longer than usual an observer of a large cluster may be silent, because a false alarm costs all nodes an event. A JVM that
+     * loads its classes and replays the log on a busy host is silent for seconds, and one that has just paused is likely to pause again.
+     */
+    private long allowanceNanos(NodeId node, NodeFacts facts) {
+        if (!context.isLargeCluster
+                || !context.raft.quorum()
+                || context.raft.membership().isVoter(node)) {
+            return 0;
+        }
+        long most = MAX_ALLOWANCE_SUSPECTS * context.tuning.liveness().suspect().toNanos();
+        long uptimeNanos = TimeUnit.MILLISECONDS.toNanos(facts.uptimeMillis());
+        if (uptimeNanos < (facts.synced() ? MachineContext.STARTUP_NANOS : MAX_CATCH_UP_NANOS)) {
+            return most;
+        }
+        long pauseNanos = TimeUnit.MILLISECONDS.toNanos(facts.pausedMillis());
+        boolean isNotable = pauseNanos > context.tuning.liveness().beat().toNanos() / 2;
+        return isNotable ? Math.min(most, ALLOWANCE_PER_PAUSE * Math.min(most, pauseNanos)) : 0;
     }
 
     /**
@@ -297,7 +316,8 @@ final class NodePresence {
             return peer.state() == NodeState.LEFT;
         }
         return peer.reason().equals(NodeConditions.PROCESS_ENDED)
-                || Math.abs(context.now.wallMillis() - peer.sinceMillis()) > LASTING_LOSS_MILLIS;
+                || Math.abs(context.now.wallMillis() - peer.sinceMillis())
+                        > (context.isViewSuspended ? LASTING_LOSS_WITHOUT_VIEW_MILLIS : LASTING_LOSS_MILLIS);
     }
 
     private void suspect(NodeId node) {
@@ -337,12 +357,16 @@ final class NodePresence {
         context.liveness.monitoredPeers().forEach(peer -> online.add(peer.id()));
         online.removeIf(node -> !context.liveness.isOnline(node));
         if (online.isEmpty()) {
-            online.addAll(
-                    context.isLargeCluster && !context.caughtUp && !contacts.isEmpty() ? contacts : context.otherNodes);
+            online.addAll(pullsFromContacts() ? contacts : context.otherNodes);
         }
         if (context.inCluster) {
             context.raft(new RaftInput.Reachable(List.copyOf(online)));
         }
+    }
+
+    /** Returns whether a node that is catching up turns to its contacts, because its view is too large or has no other node. */
+    private boolean pullsFromContacts() {
+        return (context.isLargeCluster || context.otherNodes.isEmpty()) && !context.caughtUp && !contacts.isEmpty();
     }
 
     /** Updates the monitored nodes and the known addresses from the node table. */
@@ -365,6 +389,7 @@ final class NodePresence {
         context.liveness.monitor(monitored, context.now);
         updateReceivers();
         membershipChangeCount++;
+        context.retainSendTimes(monitored.keySet());
         context.factsReceipts.keySet().retainAll(monitored.keySet());
         context.facts.keySet().retainAll(monitored.keySet());
         context.roundTrips.keySet().retainAll(monitored.keySet());

@@ -11,6 +11,7 @@ import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +37,9 @@ final class PullTree {
 
     private static final int MAX_ROUTINE_BYTES = 8_192;
 
+    /** For how long the tiers ignore a new leader. Its predecessor would serve from then on, although the log may not have its failure yet. */
+    private static final long NEW_LEADER_NANOS = Duration.ofSeconds(2).toNanos();
+
     private final MachineContext context;
 
     /** The voters that serve, followed by the tiers of observers; empty if there is no tree. */
@@ -43,6 +47,10 @@ final class PullTree {
 
     /** What the tiers were derived from; empty if there is no tree. */
     private Optional<Basis> basis = Optional.empty();
+
+    private Optional<NodeId> latestLeader = Optional.empty();
+    private Optional<NodeId> previousLeader = Optional.empty();
+    private long leaderChangedNanos;
 
     private record Basis(Epoch epoch, long applied, Membership membership, Optional<NodeId> leader) {}
 
@@ -72,11 +80,8 @@ final class PullTree {
         boolean applies = context.isLargeCluster
                 && context.caughtUp
                 && !context.raft.membership().needsObserverCopies();
-        Optional<Basis> current = Optional.of(new Basis(
-                        context.epoch,
-                        context.raft.applied(),
-                        context.raft.membership(),
-                        context.leaderContact.map(MachineContext.LeaderContact::leader)))
+        Optional<Basis> current = Optional.of(
+                        new Basis(context.epoch, context.raft.applied(), context.raft.membership(), settledLeader()))
                 .filter(any -> applies);
         if (!current.equals(basis)) {
             basis = current;
@@ -94,6 +99,18 @@ final class PullTree {
             context.preferredUpstreams = upstreams;
             context.raft(new RaftInput.Preferred(upstreams));
         }
+    }
+
+    /** Returns the leader that does not serve observers. */
+    private Optional<NodeId> settledLeader() {
+        Optional<NodeId> leader = context.leaderContact.map(MachineContext.LeaderContact::leader);
+        if (!leader.equals(latestLeader)) {
+            previousLeader = latestLeader;
+            latestLeader = leader;
+            leaderChangedNanos = context.now.nanos();
+        }
+        boolean isNew = context.now.nanos() - leaderChangedNanos < NEW_LEADER_NANOS;
+        return previousLeader.filter(any -> isNew).or(() -> leader);
     }
 
     /** Returns the tiers. The last one is not full, so a new node belongs there. */

@@ -16,7 +16,6 @@ import io.arewealive.core.consensus.state.EventLog;
 import io.arewealive.core.consensus.state.TooNewException;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Effect;
-import io.arewealive.core.consensus.step.Message;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
@@ -42,6 +41,7 @@ final class Replication {
     private final OwnRowUpdates ownRowUpdates;
     private final StatusProblems problems;
     private final DatabaseUpdates databaseUpdates;
+    private final TreeRouting routing;
     private long replayThrough;
     private boolean waitingForLog;
     private boolean hasConflictingLog;
@@ -60,7 +60,8 @@ final class Replication {
             LeaderDuties duties,
             OwnRowUpdates ownRowUpdates,
             StatusProblems problems,
-            DatabaseUpdates databaseUpdates) {}
+            DatabaseUpdates databaseUpdates,
+            TreeRouting routing) {}
 
     Replication(MachineContext context, RaftMachine raft, RecoveredState recovered, Parts parts) {
         this.context = context;
@@ -72,6 +73,7 @@ final class Replication {
         this.ownRowUpdates = parts.ownRowUpdates();
         this.problems = parts.problems();
         this.databaseUpdates = parts.databaseUpdates();
+        this.routing = parts.routing();
         this.snapshotSchedule = new SnapshotSchedule(context);
         this.diskStallDetector = new DiskStallDetector(context);
         this.raft = raft;
@@ -265,7 +267,7 @@ final class Replication {
         if (send.message() instanceof RaftMessage.VoteReply vote && vote.granted()) {
             context.send(send.to(), LeaderSilences.report(context, vote.term()));
         }
-        context.send(send.to(), new Message.Raft(send.message()));
+        routing.sendRaft(send.to(), send.message());
     }
 
     private void apply(Entry entry) {

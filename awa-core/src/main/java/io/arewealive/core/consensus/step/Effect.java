@@ -15,7 +15,9 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Severity;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -65,6 +67,19 @@ public sealed interface Effect {
         /** Copies the list. */
         public SetPeers {
             addresses = List.copyOf(addresses);
+        }
+    }
+
+    /**
+     * Lets the channel reach nodes at their addresses in the node table.
+     *
+     * @param addresses in the form {@code host:port}; this node is included only if its row has another address than its own
+     * @param suspendsView whether the channel stops taking part in the JGroups view
+     */
+    record SetMemberAddresses(Map<NodeId, String> addresses, boolean suspendsView) implements Effect {
+        /** Copies the map. */
+        public SetMemberAddresses {
+            addresses = Collections.unmodifiableMap(new HashMap<>(addresses));
         }
     }
 

@@ -46,6 +46,8 @@ public sealed interface Input {
             }
             return plain instanceof Message.Heartbeat
                     || plain instanceof LeaseMessage.KeepAlive
+                    || plain instanceof RoutedMessage.FromLeader
+                    || (plain instanceof RoutedMessage.ToLeader routed && !routed.isUrgent())
                     || (plain instanceof MonitoringMessage.Report report
                             && report.observations().isEmpty());
         }

@@ -14,7 +14,8 @@ import java.util.UUID;
 
 /** A message between nodes. The surrounding frame contains the sender, its cluster and its incarnation. */
 public sealed interface Message
-        permits Message.InEpoch,
+        permits RoutedMessage,
+                Message.InEpoch,
                 Message.Raft,
                 Message.Heartbeat,
                 Message.Ping,

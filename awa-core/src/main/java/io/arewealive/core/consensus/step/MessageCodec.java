@@ -71,6 +71,8 @@ public final class MessageCodec {
             monitoring.write(out.u8(17));
         } else if (message instanceof LeaseMessage lease) {
             lease.write(out.u8(18));
+        } else if (message instanceof RoutedMessage routed) {
+            routed.write(out.u8(19));
         } else {
             throw new AssertionError("unhandled " + message);
         }
@@ -122,6 +124,7 @@ public final class MessageCodec {
             case 16 -> new Message.Reply(in.i64(), in.text(MAX_TEXT), in.bytes(Questions.MAX_BYTES));
             case 17 -> MonitoringMessage.read(in);
             case 18 -> LeaseMessage.read(in);
+            case 19 -> RoutedMessage.read(in);
             default -> throw new WireException("unknown message number " + number);
         };
     }

@@ -7,7 +7,9 @@ import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.node.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,6 +21,7 @@ final class LeaderPlacement {
     private final String name;
     private final ClusterSnapshot snapshot;
     private final Optional<FormerHolder> before;
+    private final Map<NodeId, Long> ranks = new HashMap<>();
     private final List<Candidate> order;
 
     LeaderPlacement(String name, ClusterSnapshot snapshot) {
@@ -117,6 +120,6 @@ final class LeaderPlacement {
 
     /** Spreads leaderships over the nodes. */
     private long rank(Candidate each) {
-        return RendezvousHash.of(name, each.node());
+        return ranks.computeIfAbsent(each.node(), node -> RendezvousHash.of(name, node));
     }
 }

@@ -61,6 +61,10 @@ final class LargeCluster {
         local.together(() -> allExcept(voters).forEach(number -> local.start(number, false)));
         await(Duration.ofSeconds(20), all(), all(), NodeState.ONLINE);
         local.run(Duration.ofSeconds(6));
+        if (size > ViewSuspension.MAX_VIEW_SIZE) {
+            local.run(Duration.ofSeconds(4));
+            local.releaseIdleConnections(Duration.ofSeconds(3));
+        }
         local.hosts.values().forEach(host -> host.events.clear());
     }
 

@@ -38,7 +38,7 @@ class LargeClusterTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     @ParameterizedTest
-    @ValueSource(ints = {7, 20})
+    @ValueSource(ints = {7, 20, 30})
     void observersSendFewMessagesAndHaveFewConnections(int size) {
         assertObserversAreCheap(new LargeCluster(size, size));
     }
@@ -57,6 +57,11 @@ class LargeClusterTest {
                     cluster.local.connectionCount(observer) <= (cluster.size <= 100 ? 20 : 25),
                     "n" + observer + ": " + cluster.local.connectionCount(observer));
         }
+        for (int voter : cluster.voters()) {
+            assertTrue(
+                    cluster.local.connectionCount(voter) <= 20,
+                    "n" + voter + ": " + cluster.local.connectionCount(voter));
+        }
         assertEquals(List.of(), cluster.stateChanges(cluster.all(), cluster.all()));
     }
 
@@ -74,7 +79,7 @@ class LargeClusterTest {
 
     /** The new node has no table for four seconds, because its disk is slow. */
     @ParameterizedTest
-    @ValueSource(ints = {10, 20})
+    @ValueSource(ints = {10, 20, 24})
     void newNodeThatCatchesUpSlowlyIsNotSuspectedAndContactsFewNodes(int size) {
         var cluster = new LargeCluster(size, size);
         int newcomer = size + 1;
@@ -107,9 +112,27 @@ class LargeClusterTest {
         cluster.assertShown(cluster.all(), List.of(11), shown);
     }
 
-    @Test
-    void statusNamesTheSourceOfDistantNodesAndHasTheirFacts() {
-        var cluster = new LargeCluster(20, 1);
+    /** The first pause is too short for an alarm. The second one is long enough for it, unless it follows the first. */
+    @ParameterizedTest
+    @CsvSource({"0, 2, OFFLINE", "300, 2, ONLINE", "300, 62, OFFLINE"})
+    void observerThatHasJustPausedMayBeSilentForLonger(int firstMillis, int secondsBetween, NodeState shown) {
+        var cluster = new LargeCluster(8, secondsBetween);
+        LocalCluster.Host slow = cluster.local.host(5);
+        slow.frozen = true;
+        cluster.local.run(Duration.ofMillis(firstMillis));
+        slow.frozen = false;
+        cluster.local.run(Duration.ofSeconds(secondsBetween));
+
+        slow.frozen = true;
+        cluster.local.run(Duration.ofMillis(1_100));
+
+        cluster.assertShown(cluster.allExcept(List.of(5)), List.of(5), shown);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 24})
+    void statusNamesTheSourceOfDistantNodesAndHasTheirFacts(int size) {
+        var cluster = new LargeCluster(size, 1);
         cluster.local.run(Duration.ofSeconds(60));
 
         NodeStatus neighbour = cluster.status(10, 11);
@@ -151,7 +174,7 @@ class LargeClusterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"7, 2", "7, 4", "8, 5", "20, 2", "20, 7"})
+    @CsvSource({"7, 2", "7, 4", "8, 5", "20, 2", "20, 7", "24, 2", "24, 9", "24, 23"})
     void killedNodeIsKnownToAllAtOnceAndSoIsItsReturn(int size, int victim) {
         var cluster = new LargeCluster(size, victim);
         List<Integer> others = cluster.allExcept(List.of(victim));
@@ -173,7 +196,7 @@ class LargeClusterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"7, 2", "20, 2", "20, 10", "20, 7"})
+    @CsvSource({"7, 2", "20, 2", "20, 10", "20, 7", "24, 2", "24, 9", "24, 23"})
     void hangingNodeIsKnownToAllWithinOneSecondAndBlamesNobody(int size, int victim) {
         var cluster = new LargeCluster(size, victim);
         List<Integer> others = cluster.allExcept(List.of(victim));
@@ -189,9 +212,9 @@ class LargeClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 10})
-    void nodeThatStopsIsShownAsLeft(int stopping) {
-        var cluster = new LargeCluster(12, stopping);
+    @CsvSource({"12, 1", "12, 2", "12, 10", "24, 1", "24, 12"})
+    void nodeThatStopsIsShownAsLeft(int size, int stopping) {
+        var cluster = new LargeCluster(size, stopping);
         List<Integer> others = cluster.allExcept(List.of(stopping));
 
         cluster.local.stop(stopping);
@@ -245,9 +268,10 @@ class LargeClusterTest {
         cluster.await(SECOND, cluster.all(), cluster.all(), ONLINE);
     }
 
-    @Test
-    void nodeThatTheLeaderCannotReachReturnsWhenItsNeighboursHearIt() {
-        var cluster = new LargeCluster(20, 3);
+    @ParameterizedTest
+    @ValueSource(ints = {20, 24})
+    void nodeThatTheLeaderCannotReachReturnsWhenItsNeighboursHearIt(int size) {
+        var cluster = new LargeCluster(size, 3);
         cluster.local.cut(1, 10);
         cluster.local.kill(10);
         cluster.await(SECOND, cluster.allExcept(List.of(10)), List.of(10), OFFLINE);
@@ -271,9 +295,10 @@ class LargeClusterTest {
                         .toList());
     }
 
-    @Test
-    void observerThatReachesNoVoterFollowsTheLogThroughItsNeighbours() {
-        var cluster = new LargeCluster(20, 5);
+    @ParameterizedTest
+    @ValueSource(ints = {20, 24})
+    void observerThatReachesNoVoterFollowsTheLogThroughItsNeighbours(int size) {
+        var cluster = new LargeCluster(size, 5);
         cluster.local.together(() -> cluster.voters().forEach(voter -> cluster.local.cut(voter, 10)));
         cluster.local.run(Duration.ofSeconds(10));
 
@@ -283,9 +308,9 @@ class LargeClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void nodeThatOnlySendsOrOnlyReceivesSeesAllReturnAfterwards(boolean sends) {
-        var cluster = new LargeCluster(20, 6);
+    @CsvSource({"20, true", "20, false", "24, true", "24, false"})
+    void nodeThatOnlySendsOrOnlyReceivesSeesAllReturnAfterwards(int size, boolean sends) {
+        var cluster = new LargeCluster(size, 6);
         List<Integer> others = cluster.allExcept(List.of(10));
 
         cluster.local.together(
@@ -299,7 +324,7 @@ class LargeClusterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 3, true", "20, 10, true", "20, 10, false"})
+    @CsvSource({"20, 3, true", "20, 10, true", "20, 10, false", "24, 12, true", "24, 12, false"})
     void threeNeighboursLostTogetherAreAllFound(int size, int first, boolean killed) {
         var cluster = new LargeCluster(size, first);
         List<Integer> victims = List.of(first, first + 1, first + 2);
@@ -318,7 +343,7 @@ class LargeClusterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 2", "20, 10"})
+    @CsvSource({"20, 2", "20, 10", "24, 12", "30, 5"})
     void leaderKilledWithAnObserverAreBothKnownAfterTheElection(int size, int observer) {
         var cluster = new LargeCluster(size, observer);
         List<Integer> victims = List.of(cluster.local.leader(), observer);
@@ -329,10 +354,15 @@ class LargeClusterTest {
         cluster.await(Duration.ofMillis(300), others, victims, OFFLINE);
         cluster.local.run(Duration.ofSeconds(3));
         assertEquals(List.of(), cluster.stateChanges(others, others));
+        assertEquals(
+                List.of(),
+                cluster.stateChanges(others, victims).stream()
+                        .filter(event -> event.contains("is online"))
+                        .toList());
     }
 
     @ParameterizedTest
-    @CsvSource({"8, 1", "14, 2", "20, 3", "20, 4", "20, 5"})
+    @CsvSource({"8, 1", "14, 2", "20, 3", "20, 4", "20, 5", "24, 6", "30, 7"})
     void bothHalvesOfPartitionShowItAndItHeals(int size, long seed) {
         var cluster = new LargeCluster(size, seed);
 
@@ -369,9 +399,10 @@ class LargeClusterTest {
         return cluster.stateChanges(side, side);
     }
 
-    @Test
-    void withoutQuorumNeighboursPassOnFailuresAndReturns() {
-        var cluster = new LargeCluster(20, 10);
+    @ParameterizedTest
+    @ValueSource(ints = {20, 24})
+    void withoutQuorumNeighboursPassOnFailuresAndReturns(int size) {
+        var cluster = new LargeCluster(size, 10);
         List<Integer> voters = cluster.voters();
         cluster.local.together(() -> voters.forEach(cluster.local::kill));
         List<Integer> running = cluster.allExcept(voters);
@@ -419,16 +450,17 @@ class LargeClusterTest {
         assertEquals(Set.of(LocalCluster.id(8)), cluster.local.host(1).lostNodes);
     }
 
-    @Test
-    void afterRestartOfTheWholeClusterMissingNodesAreFound() {
-        var cluster = new LargeCluster(20, 12);
+    @ParameterizedTest
+    @ValueSource(ints = {20, 24})
+    void afterRestartOfTheWholeClusterMissingNodesAreFound(int size) {
+        var cluster = new LargeCluster(size, 12);
         List<Integer> missing = List.of(4, 10, 11, 12);
         List<Integer> running = cluster.allExcept(missing);
 
         cluster.local.together(() -> cluster.all().forEach(cluster.local::kill));
         cluster.local.together(() -> running.forEach(number -> cluster.local.boot(cluster.local.host(number))));
 
-        cluster.await(Duration.ofSeconds(5), running, missing, OFFLINE);
+        cluster.await(Duration.ofSeconds(size > ViewSuspension.MAX_VIEW_SIZE ? 7 : 5), running, missing, OFFLINE);
         cluster.assertShown(running, running, ONLINE);
     }
 

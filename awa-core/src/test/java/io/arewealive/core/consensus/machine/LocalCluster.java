@@ -104,11 +104,13 @@ final class LocalCluster {
     final Map<NodeId, Host> hosts = new LinkedHashMap<>();
     private final Set<Link> cuts = new HashSet<>();
 
-    /** The connections, in both directions. One exists as soon as either node has sent a message to the other. */
-    private final Set<Link> connections = new HashSet<>();
+    /** The connections, in both directions, with the time of their last use. One exists as soon as either node has sent a message to the other. */
+    private final Map<Link, Long> connections = new HashMap<>();
 
     /** Whether changes of the network lead to no new views. */
     boolean postponesViews;
+
+    private boolean awaitsViews;
 
     private final Map<Link, Long> lastArrival = new HashMap<>();
     private final PriorityQueue<QueuedInput> queue = new PriorityQueue<>();
@@ -210,6 +212,7 @@ final class LocalCluster {
         Optional<NodeSnapshot> published = Optional.empty();
         final List<Event> events = new ArrayList<>();
         Set<NodeId> lostNodes = Set.of();
+        boolean isViewSuspended;
         final List<String> logLines = new ArrayList<>();
         /** The versions of the node table that were written to the database. */
         final List<Long> storedVersions = new ArrayList<>();
@@ -408,6 +411,7 @@ final class LocalCluster {
         host.published = Optional.empty();
         host.nextStepNanos = nanos;
         host.frozen = false;
+        host.isViewSuspended = false;
         post(host.id, new Input.StoreOpened(Optional.of(new Input.Stored(0, 0, ChangeHash.EMPTY)), 0, ""));
         updateViews();
     }
@@ -426,8 +430,8 @@ final class LocalCluster {
         host.diskStalled = false;
         queue.removeIf(queued -> queued.to().equals(host.id) || isPingReplyOf(host, queued.input()));
         hosts.values().stream()
-                .filter(other -> connections.remove(new Link(host.id, other.id))
-                        && connections.remove(new Link(other.id, host.id)))
+                .filter(other -> connections.remove(new Link(host.id, other.id)) != null
+                        && connections.remove(new Link(other.id, host.id)) != null)
                 .filter(other -> other.isUp() && connected(host.id, other.id))
                 .forEach(other -> queue.add(new QueuedInput(
                         nanos + CLOSE_DELAY_NANOS, ++lastNumber, other.id, new Input.ConnectionClosed(host.id))));
@@ -482,8 +486,13 @@ final class LocalCluster {
     /** Returns the number of connections of a node. */
     long connectionCount(int number) {
         return hosts.keySet().stream()
-                .filter(other -> connections.contains(new Link(id(number), other)))
+                .filter(other -> connections.containsKey(new Link(id(number), other)))
                 .count();
+    }
+
+    /** Closes the connections that have not been used for this long, as nodes without a view do after a longer time. */
+    void releaseIdleConnections(Duration idleTime) {
+        connections.values().removeIf(usedNanos -> nanos - usedNanos > idleTime.toNanos());
     }
 
     void heal() {
@@ -529,12 +538,37 @@ final class LocalCluster {
 
     private void updateViews() {
         for (Host host : hosts.values()) {
-            if (host.isUp() && !postponesViews) {
+            if (host.isUp() && !postponesViews && !host.isViewSuspended) {
                 Set<NodeId> members = new HashSet<>();
                 hosts.values().stream()
-                        .filter(other -> other.isUp() && connected(host.id, other.id))
+                        .filter(other -> other.isUp() && connected(host.id, other.id) && !other.isViewSuspended)
                         .forEach(other -> members.add(other.id));
                 post(host.id, new Input.ViewChanged(members));
+                if (host.clusterId.isEmpty()) {
+                    reachSuspendedSeed(host);
+                }
+            }
+        }
+    }
+
+    /** A node without a view answers the discovery request of a new node with a frame. */
+    private void reachSuspendedSeed(Host newcomer) {
+        hosts.values().stream()
+                .filter(seed -> seed.isUp() && seed.isViewSuspended && connected(newcomer.id, seed.id))
+                .findFirst()
+                .ifPresent(seed -> post(newcomer.id, new Input.MemberReached(seed.id)));
+    }
+
+    private void setViewSuspended(Host host, boolean suspended) {
+        if (suspended != host.isViewSuspended) {
+            host.isViewSuspended = suspended;
+            post(host.id, new Input.ViewChanged(Set.of(host.id)));
+            if (!awaitsViews) {
+                awaitsViews = true;
+                after(CLOSE_DELAY_NANOS, () -> {
+                    awaitsViews = false;
+                    updateViews();
+                });
             }
         }
     }
@@ -832,6 +866,8 @@ final class LocalCluster {
             host.events.add(happened.event());
         } else if (effect instanceof Effect.SetSuspectedNodes lost) {
             host.lostNodes = lost.nodes();
+        } else if (effect instanceof Effect.SetMemberAddresses members) {
+            setViewSuspended(host, members.suspendsView());
         } else if (effect instanceof Effect.LogLine note) {
             host.logLines.add(note.text());
         }
@@ -925,8 +961,8 @@ final class LocalCluster {
         if (lost || target == null || !target.isUp() || !connected(from.id, to)) {
             return;
         }
-        connections.add(new Link(from.id, to));
-        connections.add(new Link(to, from.id));
+        connections.put(new Link(from.id, to), nanos);
+        connections.put(new Link(to, from.id), nanos);
         Message sent = from.reportsStarts ? message : withoutStarts(message);
         Message copy = MessageCodec.decode(
                 MessageCodec.encode(from.protocol == Protocol.VERSION ? sent : inProtocol(sent, from.protocol)));

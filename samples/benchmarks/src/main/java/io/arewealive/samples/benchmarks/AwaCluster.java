@@ -17,7 +17,10 @@ final class AwaCluster implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
     private static final Duration HEALTH_POLL_INTERVAL = Duration.ofMillis(50);
-    private static final int VOTERS = 3;
+    /** Beyond this number, the running servers leave so little time that the others are started one after the other. */
+private static final int SERVERS_PER_CORE = 10;
+
+private static final int VOTERS = 3;
 
     private final boolean tls;
     private final List<AwaServerProcess> servers;
@@ -50,8 +53,8 @@ final class AwaCluster implements AutoCloseable {
         first().connect();
         int cores = Runtime.getRuntime().availableProcessors();
         for (int i = 1; i < servers.size(); i++) {
-            if ((i - 1) % cores == 0 && i > 1) {
-                servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
+            if (i > 1 && ((i - 1) % cores == 0 || i > SERVERS_PER_CORE * cores)) {
+servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
             }
             servers.get(i).start("--join", first().address());
         }
