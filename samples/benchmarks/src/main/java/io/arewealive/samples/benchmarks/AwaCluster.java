@@ -18,9 +18,9 @@ final class AwaCluster implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
     private static final Duration HEALTH_POLL_INTERVAL = Duration.ofMillis(50);
     /** Beyond this number, the running servers leave so little time that the others are started one after the other. */
-private static final int SERVERS_PER_CORE = 10;
+    private static final int SERVERS_PER_CORE = 10;
 
-private static final int VOTERS = 3;
+    private static final int VOTERS = 3;
 
     private final boolean tls;
     private final List<AwaServerProcess> servers;
@@ -39,6 +39,25 @@ private static final int VOTERS = 3;
         return new AwaCluster(context, servers);
     }
 
+    /**
+     * Creates servers that each have an address of the network. They cannot be observed over JMX. Observers get a lower priority: on hosts of their
+     * own, they would not take the cores from the voters whenever all of them apply an entry.
+     */
+    static AwaCluster inNamespaces(BenchmarkContext context, String profile, int size, NetworkNamespaces network)
+            throws IOException {
+        Path directory = context.createDirectory("awa");
+        List<AwaServerProcess> servers = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            List<String> prefix = new ArrayList<>(network.commandPrefix(i));
+            if (i >= VOTERS) {
+                prefix.addAll(List.of("nice", "-n", "15"));
+            }
+            servers.add(AwaServerProcess.inNamespace(
+                    prefix, context, directory, "db-" + (i + 1), profile, NetworkNamespaces.address(i)));
+        }
+        return new AwaCluster(context, servers);
+    }
+
     List<AwaServerProcess> servers() {
         return servers;
     }
@@ -47,14 +66,17 @@ private static final int VOTERS = 3;
         return servers.get(0);
     }
 
-    /** Starts the processes, one for each core at a time, and returns after the last start. Only the first one is connected then. */
+    /** Starts the processes, one for each core at a time, and returns after the last start. */
     void launch(String... options) throws IOException {
         first().start(options);
-        first().connect();
+        first().awaitServing();
         int cores = Runtime.getRuntime().availableProcessors();
         for (int i = 1; i < servers.size(); i++) {
-            if (i > 1 && ((i - 1) % cores == 0 || i > SERVERS_PER_CORE * cores)) {
-servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
+            if (i > SERVERS_PER_CORE * cores) {
+                servers.get(i - 1).awaitJoined();
+                BenchmarkEnvironment.awaitSpareCpu();
+            } else if (i > 1 && (i - 1) % cores == 0) {
+                servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
             }
             servers.get(i).start("--join", first().address());
         }
@@ -63,7 +85,7 @@ servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
     /** Starts the first server with these options and joins all others to it. */
     void start(String... options) throws IOException {
         launch(options);
-        for (AwaServerProcess server : servers.subList(1, servers.size())) {
+        for (AwaServerProcess server : servers) {
             server.connect();
         }
         awaitHealthy();

@@ -25,6 +25,7 @@ final class AwaServerProcess implements AutoCloseable {
     private final String name;
     private final String host;
     private final int port;
+    private final ServerLog log;
     private final List<String> commandPrefix;
     private final Map<String, String> environment = new TreeMap<>();
     private @Nullable Process process;
@@ -45,6 +46,7 @@ final class AwaServerProcess implements AutoCloseable {
         this.name = name;
         this.host = host;
         this.port = port;
+        this.log = new ServerLog(this.directory.resolve("server.log"));
         this.commandPrefix = commandPrefix;
         context.keys().copyTo(this.directory);
         setEnvironment("AWA_PROFILE", profile);
@@ -91,6 +93,10 @@ final class AwaServerProcess implements AutoCloseable {
 
     Path directory() {
         return directory;
+    }
+
+    ServerLog log() {
+        return log;
     }
 
     Path data() {

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -15,10 +18,16 @@ import java.util.stream.Stream;
 final class LargeClusterBenchmark {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    private static final int SETTLE_MILLIS = 20_000;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int SETTLE_MILLIS = 30_000;
     private static final int PAUSE_MILLIS = 5_000;
-    private static final int WATCHED_SERVERS = 8;
+
+    /** A server that was late during the partition is given more time for a minute, which would delay the report of its hang. */
+    private static final long RECOVERY_MILLIS_PER_SERVER = 600;
+
+    private static final int MAX_VICTIMS = 3;
+    private static final String ONLINE = "online";
+    private static final String OFFLINE = "offline";
     private static final String SERF = "Serf";
 
     private final BenchmarkContext context;
@@ -31,91 +40,151 @@ final class LargeClusterBenchmark {
         for (int size : context.options().crowd()) {
             String label = size + " servers, ";
             for (String profile : context.profiles()) {
-                try (var cluster = AwaCluster.onLoopback(context, profile, size)) {
-                    measure(cluster, label, profile);
+                Optional<NetworkNamespaces> network = createNetwork(size, label);
+                try (var cluster = network.isPresent()
+                        ? AwaCluster.inNamespaces(context, profile, size, network.get())
+                        : AwaCluster.onLoopback(context, profile, size)) {
+                    new Run(cluster, label, profile).measure(network);
+                } finally {
+                    network.ifPresent(NetworkNamespaces::close);
                 }
             }
             context.measurePeer(SERF, () -> measureSerf(size, label));
         }
     }
 
-    private void measure(AwaCluster cluster, String label, String profile) throws IOException, InterruptedException {
-        cluster.launch("--first");
-        List<AwaServerProcess> servers = cluster.servers();
-        long begin = System.nanoTime();
-        List<AwaServerProcess> observers =
-                List.of(servers.get(0), servers.get(servers.size() / 2), servers.get(servers.size() - 1));
-        for (AwaServerProcess observer : observers.subList(1, 3)) {
-            observer.connect();
-        }
-        if (!awaitAll(observers, servers.size())) {
+    private Optional<NetworkNamespaces> createNetwork(int size, String label) throws InterruptedException {
+        try {
+            return Optional.of(new NetworkNamespaces(2, size));
+        } catch (IOException | IllegalStateException e) {
             context.report()
-                    .addSkipped(label + "profile " + profile + ": not all servers were reported as online within "
-                            + TIMEOUT.toMinutes() + " minutes");
-            return;
+                    .addSkipped(
+                            label + "the partition, which needs root and network namespaces (" + e.getMessage() + ")");
+            return Optional.empty();
         }
-        context.report()
-                .addResult(
-                        label + MeasurementNames.CLUSTER_FORMATION,
-                        "ms",
-                        profile,
-                        List.of(Wait.millis(begin, System.nanoTime())));
-        Resources used =
-                measureResources(servers.stream().map(AwaServerProcess::pid).toList());
-        int leader = servers.stream()
-                .map(AwaServerProcess::name)
-                .toList()
-                .indexOf(servers.get(0).remote().status().leader().orElseThrow());
-        context.report().addResult(label + MeasurementNames.CLUSTER_CPU, "s", profile, used.cpu());
-        context.report()
-                .addResult(
-                        label + MeasurementNames.CLUSTER_LEADER_CPU,
-                        "s",
-                        profile,
-                        List.of(used.cpu().get(leader)));
-        context.report().addResult(label + MeasurementNames.CLUSTER_THREADS, "threads", profile, used.threads());
-        context.report().addResult(label + MeasurementNames.CLUSTER_MEMORY, "MiB", profile, used.memory());
-        measureFaults(servers, label, profile);
     }
 
-    private static boolean awaitAll(List<AwaServerProcess> observers, int size) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (System.nanoTime() - deadline < 0) {
-            if (observers.stream().allMatch(observer -> seesAll(observer, size))) {
-                return true;
+    /** The measurements of one cluster. Each time ends when the last server has logged the state. */
+    private final class Run {
+        private final AwaCluster cluster;
+        private final List<AwaServerProcess> running;
+        private final String label;
+        private final String profile;
+
+        Run(AwaCluster cluster, String label, String profile) {
+            this.cluster = cluster;
+            this.running = new ArrayList<>(cluster.servers());
+            this.label = label;
+            this.profile = profile;
+        }
+
+        void measure(Optional<NetworkNamespaces> network) throws IOException, InterruptedException {
+            cluster.launch("--first");
+            report(MeasurementNames.CLUSTER_FORMATION, "ms", List.of(await(Instant.now(), running, running, ONLINE)));
+            report(MeasurementNames.CLUSTER_FALSE_ALARMS, "alarms", List.of((double)
+                    running.get(0).log().losses()));
+            measureRest();
+            if (network.isPresent()) {
+                measurePartition(network.get());
             }
+            measureFaults();
+        }
+
+        private void measureRest() throws IOException, InterruptedException {
+            Resources used =
+                    measureResources(running.stream().map(AwaServerProcess::pid).toList());
+            running.get(0).log().update();
+            int leader = running.stream()
+                    .map(AwaServerProcess::name)
+                    .toList()
+                    .indexOf(running.get(0).log().leader());
+            report(MeasurementNames.CLUSTER_CPU, "s", used.cpu());
+            report(MeasurementNames.CLUSTER_LEADER_CPU, "s", List.of(used.cpu().get(leader)));
+            report(MeasurementNames.CLUSTER_THREADS, "threads", used.threads());
+            report(MeasurementNames.CLUSTER_SOCKETS, "sockets", used.sockets());
+            report(MeasurementNames.CLUSTER_MEMORY, "MiB", used.memory());
+        }
+
+        private void measurePartition(NetworkNamespaces network) throws IOException, InterruptedException {
+            List<AwaServerProcess> first = side(0);
+            List<AwaServerProcess> second = side(1);
+            Instant begin = Instant.now();
+            network.setConnected(1, false);
+            double shown = Math.max(await(begin, first, second, OFFLINE), await(begin, second, first, OFFLINE));
+            report(MeasurementNames.CLUSTER_SPLIT, "ms", List.of(shown));
+            Thread.sleep(PAUSE_MILLIS);
+            begin = Instant.now();
+            network.setConnected(1, true);
+            report(MeasurementNames.PARTITION_HEALED, "ms", List.of(await(begin, running, running, ONLINE)));
+            Thread.sleep(PAUSE_MILLIS + RECOVERY_MILLIS_PER_SERVER * running.size());
+        }
+
+        private List<AwaServerProcess> side(int namespace) {
+            return IntStream.range(0, running.size())
+                    .filter(i -> i % 2 == namespace)
+                    .mapToObj(running::get)
+                    .toList();
+        }
+
+        /** Stops and then kills the servers that were started last, which do not vote unless there are only three. */
+        private void measureFaults() throws IOException, InterruptedException {
+            int count = Math.min(MAX_VICTIMS, Math.max(1, running.size() / 3));
+            List<AwaServerProcess> victims = List.copyOf(running.subList(running.size() - count, running.size()));
+            List<Double> hangs = new ArrayList<>();
+            for (AwaServerProcess victim : victims) {
+                Instant begin = Instant.now();
+                victim.signal("STOP");
+                hangs.add(await(begin, cluster.serversExcept(victim), List.of(victim), OFFLINE));
+                victim.signal("CONT");
+                Thread.sleep(PAUSE_MILLIS);
+            }
+            report(MeasurementNames.HANG_DETECTED, "ms", hangs);
+            List<Double> crashes = new ArrayList<>();
+            for (AwaServerProcess victim : victims) {
+                running.remove(victim);
+                Instant begin = Instant.now();
+                victim.kill();
+                crashes.add(await(begin, running, List.of(victim), OFFLINE));
+                Thread.sleep(PAUSE_MILLIS);
+            }
+            report(MeasurementNames.CRASH_DETECTED, "ms", crashes);
+        }
+
+        private void report(String name, String unit, List<Double> values) {
+            context.report().addResult(label + name, unit, profile, values);
+        }
+    }
+
+    /** Waits until all viewers show all subjects in a state, and returns the milliseconds from the beginning until the last one logged that. */
+    private static double await(
+            Instant begin, List<AwaServerProcess> viewers, List<AwaServerProcess> subjects, String state)
+            throws InterruptedException {
+        while (Instant.now().isBefore(begin.plus(TIMEOUT))) {
             Thread.sleep(POLL_INTERVAL.toMillis());
+            Optional<Instant> end = shownSince(viewers, subjects, state);
+            if (end.isPresent()) {
+                return Duration.between(begin, end.get()).toNanos() / 1e6;
+            }
         }
-        return false;
+        throw new IllegalStateException(subjects.size() + " servers were not shown as " + state + " by "
+                + viewers.size() + " within " + TIMEOUT.toMinutes() + " minutes");
     }
 
-    private static boolean seesAll(AwaServerProcess observer, int size) {
-        return observer.remote().status().summary().online() == size;
-    }
-
-    /** An observer is killed and another one stopped. Watching costs a JMX connection, so only some servers are watched. */
-    private void measureFaults(List<AwaServerProcess> servers, String label, String profile)
-            throws IOException, InterruptedException {
-        List<AwaServerProcess> watched = new ArrayList<>();
-        int step = Math.max(1, servers.size() / WATCHED_SERVERS);
-        for (int i = 0; i < servers.size() - 2; i += step) {
-            servers.get(i).disconnect();
-            servers.get(i).connect();
-            watched.add(servers.get(i));
+    private static Optional<Instant> shownSince(
+            List<AwaServerProcess> viewers, List<AwaServerProcess> subjects, String state) {
+        Instant last = Instant.MIN;
+        for (AwaServerProcess viewer : viewers) {
+            viewer.log().update();
+            for (AwaServerProcess subject : subjects) {
+                Optional<Instant> since =
+                        subject == viewer ? Optional.of(last) : viewer.log().since(subject.name(), state);
+                if (since.isEmpty()) {
+                    return since;
+                }
+                last = since.get().isAfter(last) ? since.get() : last;
+            }
         }
-        Thread.sleep(PAUSE_MILLIS);
-        AwaServerProcess hanging = servers.get(servers.size() - 1);
-        long begin = System.nanoTime();
-        hanging.signal("STOP");
-        double hang = Wait.millis(begin, AwaCluster.awaitOffline(watched, hanging.name(), begin));
-        hanging.signal("CONT");
-        Thread.sleep(PAUSE_MILLIS);
-        AwaServerProcess killed = servers.get(servers.size() - 2);
-        begin = System.nanoTime();
-        killed.kill();
-        double crash = Wait.millis(begin, AwaCluster.awaitOffline(watched, killed.name(), begin));
-        context.report().addResult(label + MeasurementNames.HANG_DETECTED, "ms", profile, List.of(hang));
-        context.report().addResult(label + MeasurementNames.CRASH_DETECTED, "ms", profile, List.of(crash));
+        return Optional.of(last);
     }
 
     private void measureSerf(int size, String label) throws IOException, InterruptedException {
@@ -141,8 +210,8 @@ final class LargeClusterBenchmark {
         }
     }
 
-    /** The CPU seconds per minute, threads and mebibytes of each process. */
-    private record Resources(List<Double> cpu, List<Double> threads, List<Double> memory) {}
+    /** The CPU seconds per minute, threads, sockets and mebibytes of each process. */
+    private record Resources(List<Double> cpu, List<Double> threads, List<Double> sockets, List<Double> memory) {}
 
     private Resources measureResources(List<Long> pids) throws IOException, InterruptedException {
         Thread.sleep(SETTLE_MILLIS);
@@ -150,13 +219,14 @@ final class LargeClusterBenchmark {
                 pids.stream().map(BenchmarkEnvironment::cpuSeconds).toList();
         long millis = context.options().idle().toMillis();
         Thread.sleep(millis);
-        var used = new Resources(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        var used = new Resources(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (int i = 0; i < pids.size(); i++) {
             used.cpu().add((BenchmarkEnvironment.cpuSeconds(pids.get(i)) - before.get(i)) * 60_000 / millis);
         }
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
             used.threads().add(countThreads(process));
+            used.sockets().add(countSockets(process));
             used.memory().add(proportionalMebibytes(process));
         }
         return used;
@@ -165,6 +235,20 @@ final class LargeClusterBenchmark {
     private static double countThreads(Path process) throws IOException {
         try (Stream<Path> tasks = Files.list(process.resolve("task"))) {
             return tasks.count();
+        }
+    }
+
+    private static double countSockets(Path process) throws IOException {
+        try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
+            return descriptors.filter(LargeClusterBenchmark::isSocket).count();
+        }
+    }
+
+    private static boolean isSocket(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
+        } catch (IOException e) {
+            return false; // it has just been closed
         }
     }
 

@@ -38,7 +38,10 @@ final class MeasurementNames {
     static final String WRITE_64_CLIENTS_FOLLOWER = "key written, 64 clients inside a follower";
     static final String READ_64_CLIENTS = "key read, linear, 64 clients inside the leader";
     static final String WRITE_MEMORY_GROWTH = "resident memory gained by a million writes";
-    static final String CLUSTER_FORMATION = "from the last start until three show all Online";
+    static final String CLUSTER_FORMATION = "from the last start until all show all Online";
+    static final String CLUSTER_FALSE_ALARMS = "losses that the first server showed during the starts";
+    static final String CLUSTER_SPLIT = "partition into halves shown by all";
+    static final String CLUSTER_SOCKETS = "sockets of each, at rest";
     static final String CLUSTER_CPU = "CPU seconds a minute of each, at rest";
     static final String CLUSTER_LEADER_CPU = "CPU seconds a minute of the Raft leader, at rest";
     static final String CLUSTER_THREADS = "threads of each, at rest";

@@ -14,9 +14,17 @@ final class NetworkNamespaces implements AutoCloseable {
     private final List<List<String>> cleanupCommands = new ArrayList<>();
 
     NetworkNamespaces(int size) throws IOException, InterruptedException {
+        this(size, size);
+    }
+
+    /** Creates namespaces with the given total number of addresses, which are assigned to them in turn. */
+    NetworkNamespaces(int size, int addresses) throws IOException, InterruptedException {
         this.size = size;
         try {
             create();
+            for (int i = 0; i < addresses; i++) {
+                run("ip", "-n", namespace(i % size), "addr", "add", address(i) + "/24", "dev", "eth0");
+            }
         } catch (IOException | IllegalStateException e) {
             close();
             throw e;
@@ -34,7 +42,7 @@ final class NetworkNamespaces implements AutoCloseable {
             cleanupCommands.add(0, List.of("ip", "link", "del", interfaceName(i)));
             setConnected(i, true);
             run("ip", "link", "set", interfaceName(i), "up");
-            run("ip", "-n", namespace(i), "addr", "add", address(i) + "/24", "dev", "eth0");
+
             run("ip", "-n", namespace(i), "link", "set", "lo", "up");
             run("ip", "-n", namespace(i), "link", "set", "eth0", "up");
         }
@@ -44,9 +52,9 @@ final class NetworkNamespaces implements AutoCloseable {
         return SUBNET + (i + 1);
     }
 
-    /** Returns the prefix for a command that is to run in the i-th namespace. */
+    /** Returns the prefix for a command that is to run in the namespace of the i-th address. */
     List<String> commandPrefix(int i) {
-        return List.of("ip", "netns", "exec", namespace(i));
+        return List.of("ip", "netns", "exec", namespace(i % size));
     }
 
     /** Connects the i-th namespace to the bridge, or disconnects it. */
