@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import org.jgroups.Address;
 import org.jgroups.Event;
@@ -37,7 +38,7 @@ final class SuspicionProtocol extends Protocol {
     private final Set<Address> spared = new HashSet<>();
     private final Set<Address> suspected = new HashSet<>();
     private List<Address> members = List.of();
-    private boolean suspectsAll;
+    private final AtomicBoolean suspectsAll = new AtomicBoolean();
     private @Nullable Future<?> repeatTask;
 
     /**
@@ -55,16 +56,20 @@ final class SuspicionProtocol extends Protocol {
     /** Replaces the set of lost nodes. Thread-safe; returns immediately. */
     void lost(Set<NodeId> nodes) {
         if (updateLost(nodes)) {
-            getTransport().getTimer().execute(() -> report(false), false);
+            reportLater();
         }
     }
 
     /** Sets whether to suspect all other members, so that this node ends up in a view of its own. Thread-safe; returns immediately. */
-    synchronized void setSuspectsAll(boolean all) {
-        if (suspectsAll != all) {
-            suspectsAll = all;
-            getTransport().getTimer().execute(() -> report(false), false);
+    void setSuspectsAll(boolean all) {
+        if (suspectsAll.getAndSet(all) != all) {
+            reportLater();
         }
+    }
+
+    /** Uses a pool thread, because a coordinator installs the new view on the reporting thread, and waits for its acknowledgements. */
+    private void reportLater() {
+        getTransport().getTimer().execute(() -> report(false));
     }
 
     /** Replaces the set of lost nodes and returns whether it changed. */
@@ -145,7 +150,7 @@ final class SuspicionProtocol extends Protocol {
         synchronized (this) {
             Set<Address> former = previousStarts();
             for (Address member : members) {
-                boolean suspect = suspectsAll || former.contains(member) || isLost(member);
+                boolean suspect = suspectsAll.get() || former.contains(member) || isLost(member);
                 if (!suspect) {
                     if (suspected.remove(member)) {
                         back.add(member);

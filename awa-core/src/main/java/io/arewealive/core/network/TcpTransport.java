@@ -301,10 +301,10 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         newlyLost.removeAll(lost);
         lost = Set.copyOf(nodes);
         if (isViewSuspended) {
-            getTimer().execute(() -> routes.peersOf(newlyLost).forEach(this::disconnect), false);
+            getTimer().execute(() -> routes.peersOf(newlyLost).forEach(this::disconnect));
         }
         wakeTimerIfSenior();
-        getTimer().execute(this::closeLostConnections, false);
+        getTimer().execute(this::closeLostConnections);
     }
 
     private void closeLostConnections() {

@@ -13,6 +13,7 @@ public final class Heard implements ChannelListener {
 
     private final List<Received> frames = new CopyOnWriteArrayList<>();
     private final List<Set<NodeId>> views = new CopyOnWriteArrayList<>();
+    private final List<Thread> viewThreads = new CopyOnWriteArrayList<>();
     private final List<NodeId> reachedMembers = new CopyOnWriteArrayList<>();
     private final List<NodeId> closed = new CopyOnWriteArrayList<>();
     private final List<String> refusals = new CopyOnWriteArrayList<>();
@@ -29,6 +30,7 @@ public final class Heard implements ChannelListener {
 
     @Override
     public void viewChanged(Set<NodeId> members) {
+        viewThreads.add(Thread.currentThread());
         views.add(members);
     }
 
@@ -76,6 +78,11 @@ public final class Heard implements ChannelListener {
 
     public List<Set<NodeId>> views() {
         return views;
+    }
+
+    /** The threads on which views were installed. */
+    public List<Thread> viewThreads() {
+        return viewThreads;
     }
 
     public List<NodeId> closed() {

@@ -109,6 +109,20 @@ class JGroupsChannelIT {
         }
     }
 
+    /** The caller is the node's loop, and a coordinator waits for the other members to acknowledge a view. */
+    @Test
+    void suspicionChangesTheViewOnAnotherThread() {
+        try (TestChannels all = TestChannels.overTcp(2).openAll()) {
+            awaitAll(all);
+            all.cuts().cut(all.id(1));
+
+            all.channel(0).setSuspectedNodes(Set.of(all.id(1)));
+
+            await().atMost(SOON).until(() -> all.seeEachOther(0));
+            assertEquals(false, all.received(0).viewThreads().contains(Thread.currentThread()));
+        }
+    }
+
     @Test
     void refusesConfiguredPortThatIsInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
