@@ -275,8 +275,8 @@ public final class LeadershipRules {
             return;
         }
         HeldLease held = left.held();
-        long turns = held.holder().node().equals(free.self()) ? 0 : new LeaderPlacement(name, free).turnOf(free.self());
-        long turn = left.firstSeenNanos() + turns * timing.turn().toNanos();
+        int turns = held.holder().node().equals(free.self()) ? 0 : new LeaderPlacement(name, free).turnOf(free.self());
+        long turn = left.firstSeenNanos() + timing.claimDelay(turns).toNanos();
         if (nowNanos - turn < 0) {
             wakeAt(turn);
         } else {
@@ -308,7 +308,7 @@ public final class LeadershipRules {
             }
             var placement = new LeaderPlacement(leadership.name, snapshot);
             long turn =
-                    since + placement.turnOf(snapshot.self()) * timing.turn().toNanos();
+                    since + timing.claimDelay(placement.turnOf(snapshot.self())).toNanos();
             if (nowNanos - turn < 0) {
                 wakeAt(turn);
             } else if (pendingWrites.size() < MAX_PENDING_WRITES) {

@@ -11,6 +11,8 @@ public record LeaseTiming(Duration lease) {
 
     private static final int CANDIDATE_DELAY_FRACTION = 10;
     private static final int RENEWALS_PER_TENURE = 4;
+    private static final int PROMPT_CANDIDATES = 5;
+    private static final int LATE_TURNS = 5;
 
     /**
      * Returns for how long the holder relies on a lease, counted from when it sent the request. The rest of the lease is for stopping its
@@ -25,7 +27,18 @@ public record LeaseTiming(Duration lease) {
         return Duration.ofNanos(tenure().toNanos() / RENEWALS_PER_TENURE);
     }
 
-    /** Returns the delay between two consecutive candidates. */
+    /**
+     * Returns how long a candidate waits before it claims a vacant leadership. The steps are longer after the first few: if none of those has
+     * succeeded, the log is probably slow, and the claims of a hundred nodes would make it slower.
+     *
+     * @param position the number of candidates before it
+     */
+    Duration claimDelay(int position) {
+        long late = Math.max(0, position - PROMPT_CANDIDATES);
+        return Duration.ofNanos(turn().toNanos() * (position + late * (LATE_TURNS - 1)));
+    }
+
+    /** Returns the delay between the first consecutive candidates. */
     Duration turn() {
         return Duration.ofNanos(lease.toNanos() / CANDIDATE_DELAY_FRACTION); // dividedBy would use a BigDecimal
     }
