@@ -1,7 +1,6 @@
 package io.arewealive.core.consensus.liveness;
 
 import io.arewealive.core.consensus.state.NodeConditions;
-
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 
@@ -131,6 +130,7 @@ public record Peer(
 
     /** Returns whether the node has stopped answering, although it is not known to have ended or left. */
     public boolean isSilent() {
-        return state == NodeState.SUSPECT || (state == NodeState.OFFLINE && !reason.equals(NodeConditions.PROCESS_ENDED));
+        return state == NodeState.SUSPECT
+                || (state == NodeState.OFFLINE && !reason.equals(NodeConditions.PROCESS_ENDED));
     }
 }

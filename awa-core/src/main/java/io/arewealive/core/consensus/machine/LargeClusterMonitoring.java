@@ -182,11 +182,12 @@ final class LargeClusterMonitoring {
         reports.update();
         pullTree.update();
         basis = Optional.of(currentBasis());
-        boolean isAtRest = context.now.nanos() - unsettledUntilNanos > 0
+        context.hasSettledNeighbours = context.now.nanos() - unsettledUntilNanos > 0
                 && hasQuorum
                 && examined.isEmpty()
                 && neighbours.isAtRest();
-        nextUpdateNanos = context.now.nanos() + (isAtRest ? RESTING_INTERVAL_NANOS : UPDATE_INTERVAL_NANOS);
+        nextUpdateNanos =
+                context.now.nanos() + (context.hasSettledNeighbours ? RESTING_INTERVAL_NANOS : UPDATE_INTERVAL_NANOS);
     }
 
     private boolean hasQuorum() {

@@ -1,13 +1,10 @@
 package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.liveness.Peer;
-
-import io.arewealive.core.consensus.state.NodeConditions;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
 import io.arewealive.core.consensus.step.MonitoringMessage.Report;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +86,8 @@ final class LeaderReports {
 
     /** Silence may be a partition. A node that starts, stops or crashes affects only the paths that lead through it. */
     private boolean mayAffectTree(Observation observation) {
-        return context.liveness.peer(observation.node()).filter(Peer::isSilent).isPresent() || routing.mayLeadThrough(observation.node());
+        return context.liveness.peer(observation.node()).filter(Peer::isSilent).isPresent()
+                || routing.mayLeadThrough(observation.node());
     }
 
     /** Sends a report now, ahead of any further message to the leader. */

@@ -80,6 +80,9 @@ final class MachineContext {
     /** Whether this node monitors only its {@link Neighbours}. */
     boolean isLargeCluster;
 
+    /** Whether this node of a large cluster has agreed with the log for a while, so that its neighbours monitor it as it monitors them. */
+    boolean hasSettledNeighbours;
+
     /** Whether the cluster is too large for a view; see {@link ViewSuspension}. The view then contains only this node. */
     boolean isViewSuspended;
 

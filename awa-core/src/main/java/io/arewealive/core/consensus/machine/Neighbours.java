@@ -137,7 +137,7 @@ final class Neighbours {
         monitored.addAll(disputed);
         monitored.addAll(examined);
         monitored.addAll(fellowVoters());
-monitored.addAll(upstreamsInDoubt());
+        monitored.addAll(upstreamsInDoubt());
         boolean isUrgent = !lostNanos.isEmpty() || !examined.isEmpty() || !context.isLargeCluster;
         context.liveness
                 .monitorOnly(monitored, context.now, isUrgent ? 0 : GRACE_SUSPECTS * suspect)

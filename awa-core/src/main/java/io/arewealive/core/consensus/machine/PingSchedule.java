@@ -6,7 +6,7 @@ import io.arewealive.status.NodeState;
 import java.util.Optional;
 
 /**
- * Decides whether the periodic pings are sent. In a small cluster they only refresh what the status shows of other nodes, so most are omitted while
+ * Decides whether the periodic pings are sent. Mostly they only refresh what the status shows of other nodes, so most are omitted while
  * nothing changes: each one wakes both nodes. Called from the node's loop only.
  */
 final class PingSchedule {
@@ -30,14 +30,24 @@ final class PingSchedule {
 
     /** Returns whether to ping now, and records that if so. */
     boolean takeTurn(NodeFacts own) {
-        boolean isNeeded = context.isLargeCluster // pings request the heartbeats
-                || context.monitorsAllNodes
-                || last.filter(former -> isUnchanged(own, former)).isEmpty()
-                || context.liveness.monitoredPeers().stream().anyMatch(peer -> isBehind(peer, own));
+        boolean isNeeded = context.isLargeCluster ? isNeededByNeighbours(own) : isNeededForStatus(own);
         if (isNeeded) {
             last = Optional.of(own);
         }
         return isNeeded;
+    }
+
+    /** Pings request the heartbeats of a node that does not regard this one as its neighbour. */
+    private boolean isNeededByNeighbours(NodeFacts own) {
+        return !context.hasSettledNeighbours
+                || last.filter(former -> own.uptimeMillis() - former.uptimeMillis() < IDLE_INTERVAL_MILLIS)
+                        .isEmpty();
+    }
+
+    private boolean isNeededForStatus(NodeFacts own) {
+        return context.monitorsAllNodes
+                || last.filter(former -> isUnchanged(own, former)).isEmpty()
+                || context.liveness.monitoredPeers().stream().anyMatch(peer -> isBehind(peer, own));
     }
 
     private static boolean isUnchanged(NodeFacts own, NodeFacts former) {

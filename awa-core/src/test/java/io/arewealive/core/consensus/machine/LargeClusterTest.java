@@ -66,6 +66,21 @@ class LargeClusterTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {8, 24})
+    void settledNeighboursSendLittleButHeartbeatsAndStillFindHang(int size) {
+        var cluster = new LargeCluster(size, size);
+        cluster.local.run(Duration.ofSeconds(15));
+
+        List<Double> rates =
+                cluster.messagesPerSecond().values().stream().sorted().toList();
+
+        assertTrue(rates.get(size / 3) <= 12, rates::toString);
+        assertEquals(List.of(), cluster.stateChanges(cluster.all(), cluster.all()));
+        cluster.local.host(5).frozen = true;
+        cluster.await(SECOND, cluster.allExcept(List.of(5)), List.of(5), OFFLINE);
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {4, 6})
     void upToSixNodesMonitorAllOthers(int size) {
         var cluster = new LargeCluster(size, size);

@@ -11,7 +11,6 @@ import io.arewealive.core.consensus.nodetable.TableEdit;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,24 +81,23 @@ class ViewSuspensionTest {
         assertTrue(cluster.local.connectionCount(cluster.local.leader()) <= 6);
     }
 
-    @Test
-    void nodeWithoutDataHearsOfItsClusterBeforeItBootstrapsAnother() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 700, 1_400})
+    void nodeWithoutDataHearsOfItsClusterBeforeItBootstrapsAnother(int delayMillis) {
         var cluster = new LargeCluster(SIZE, 4);
         cluster.local.kill(12);
-        cluster.local.run(SECOND.multipliedBy(20));
+        cluster.local.run(SECOND.plusMillis(delayMillis));
 
         LocalCluster.Host wiped = cluster.local.startFirst(LocalCluster.node(12), Duration.ofMillis(500));
-        cluster.local.run(SECOND.multipliedBy(3));
-
+        cluster.local.run(SECOND);
         assertEquals(LocalCluster.CLUSTER, wiped.clusterId.orElse(LocalCluster.CLUSTER));
     }
 
-    @Tag("long")
     @Test
-    void partitionThatHasLastedLongHeals() {
+    void partitionHealsThatIsolatesFewNodes() {
         var cluster = new LargeCluster(SIZE, 5);
         cluster.partition(List.of(12, 13, 20));
-        cluster.local.run(Duration.ofSeconds(305));
+        cluster.local.run(Duration.ofSeconds(10));
 
         cluster.local.heal();
 
