@@ -30,6 +30,8 @@ final class DistantNodes {
     private boolean hadQuorum;
     private long lastQuorumNanos;
     private long rejoinedNanos;
+
+    /** Until when losses are kept that neighbours have passed on during an election. The new leader is about to record them. */
     private long keepLossesUntilNanos;
 
     /** Identifies a failure decision: each outage has its own beginning. */
@@ -54,8 +56,7 @@ final class DistantNodes {
             neighbours.rejoined();
         }
         if (hasQuorum && !hadQuorum) {
-            keepLossesUntilNanos =
-                    now + REJOIN_NANOS; // those passed on during an election, which the new leader is about to record
+            keepLossesUntilNanos = now + REJOIN_NANOS;
         }
         if (hadQuorum) {
             lastQuorumNanos = now;

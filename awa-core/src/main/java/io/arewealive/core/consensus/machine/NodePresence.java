@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -173,11 +172,11 @@ final class NodePresence {
             return 0;
         }
         long most = MAX_ALLOWANCE_SUSPECTS * context.tuning.liveness().suspect().toNanos();
-        long uptimeNanos = TimeUnit.MILLISECONDS.toNanos(facts.uptimeMillis());
+        long uptimeNanos = facts.uptimeMillis() * 1_000_000;
         if (uptimeNanos < (facts.synced() ? MachineContext.STARTUP_NANOS : MAX_CATCH_UP_NANOS)) {
             return most;
         }
-        long pauseNanos = TimeUnit.MILLISECONDS.toNanos(facts.pausedMillis());
+        long pauseNanos = facts.pausedMillis() * 1_000_000;
         boolean isNotable = pauseNanos > context.tuning.liveness().beat().toNanos() / 2;
         return isNotable ? Math.min(most, ALLOWANCE_PER_PAUSE * Math.min(most, pauseNanos)) : 0;
     }

@@ -11,6 +11,7 @@ import io.arewealive.core.consensus.nodetable.TableEdit;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,7 @@ class ViewSuspensionTest {
     }
 
     /** A candidate for a vote must have reported its position to the new leader. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {1, 9})
     void lostVoterIsReplacedWithoutConnectingTheLeaderToAll(int voter) {
