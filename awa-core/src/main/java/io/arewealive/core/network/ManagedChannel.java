@@ -46,7 +46,7 @@ final class ManagedChannel implements FrameLink {
     private final ThreadPoolExecutor lookupThreads;
     private final FramePolicy policy = new FramePolicy();
     private final FramePort frames;
-    private final ViewSwitch viewSwitch;
+    private final ViewMode viewMode = new ViewMode();
     private final TableRoutes routes;
     private final TP transport;
     private final Discovery discovery;
@@ -63,15 +63,16 @@ final class ManagedChannel implements FrameLink {
         this.threads = threads;
         lookupThreads = threads.pool("lookup", MAX_LOOKUP_THREADS);
         frames = new FramePort(listener);
-        viewSwitch = new ViewSwitch(listener::greetingNeeded);
+
         routes = new TableRoutes(
                 options.self(),
                 lookupThreads,
                 threads::nowNanos,
                 options.timing().handshake());
         if (options.transport() == Transport.TCP) {
-            PeerDiscovery peers = new PeerDiscovery(lookupThreads, random, threads::nowNanos);
-            TcpTransport tcp = new TcpTransport(listener, threads, policy, options.keys(), routes, peers::unreachable);
+            PeerDiscovery peers = new PeerDiscovery(lookupThreads, random, threads::nowNanos, viewMode);
+            TcpTransport tcp =
+                    new TcpTransport(listener, threads, policy, options.keys(), routes, viewMode, peers::unreachable);
             peers.setOwnAddresses(tcp::isSelf);
             peers.setConnectedAddresses(tcp::isConnectedTo);
             tcp.onConnect(peers::connected);
@@ -90,12 +91,12 @@ final class ManagedChannel implements FrameLink {
                     new DuplicateNodes(tcp::isConnected, tcp::describeAddress), why -> keptOut(why, listener));
             transport = tcp;
             discovery = peers;
-            suspicion = new SuspicionProtocol(options.timing().resuspect(), tcp::isGone);
+            suspicion = new SuspicionProtocol(options.timing().resuspect(), tcp::isGone, viewMode);
         } else {
             LoopbackTransport loopback = new LoopbackTransport(policy);
             transport = loopback;
             discovery = new SHARED_LOOPBACK_PING();
-            suspicion = new SuspicionProtocol(options.timing().resuspect(), loopback::isGone);
+            suspicion = new SuspicionProtocol(options.timing().resuspect(), loopback::isGone, viewMode);
         }
         channel = assemble(listener);
     }
@@ -124,6 +125,7 @@ final class ManagedChannel implements FrameLink {
             if (transport instanceof TcpTransport tcp) {
                 ProtocolStack.configureAddresses(tcp, options);
             }
+            var viewSwitch = new ViewSwitch(viewMode, listener::greetingNeeded);
             List<Protocol> protocols = new ArrayList<>(List.of(transport, frames, viewSwitch, discovery));
             protocols.addAll(ProtocolStack.upperProtocols(options.timing(), suspicion, membership));
             JoiningChannel assembled =
@@ -228,10 +230,11 @@ final class ManagedChannel implements FrameLink {
     public void setMemberAddresses(Map<NodeId, PeerAddress> addresses, boolean suspendsView) {
         if (!closed && transport instanceof TcpTransport tcp && discovery instanceof PeerDiscovery peers) {
             routes.setAddresses(addresses);
-            viewSwitch.setSuspended(suspendsView);
-            peers.setSuspended(suspendsView);
-            suspicion.setSuspectsAll(suspendsView);
-            tcp.setViewSuspended(suspendsView);
+            if (viewMode.setSuspended(suspendsView)) {
+                peers.cancelSearch();
+                suspicion.reportLater();
+            }
+            tcp.wakeTimerIfSenior();
         }
     }
 

@@ -82,6 +82,7 @@ final class PeerDiscovery extends Discovery {
     private final Executor executor;
     private final AbsentNodes absentNodes;
     private final RandomGenerator random;
+    private final ViewMode viewMode;
     private final Set<PhysicalAddress> remembered = Collections.synchronizedSet(new LinkedHashSet<>());
     private final Set<PhysicalAddress> requesters = Collections.synchronizedSet(new LinkedHashSet<>());
     private final SilentAddresses silentAddresses = new SilentAddresses();
@@ -93,10 +94,11 @@ final class PeerDiscovery extends Discovery {
     private volatile Runnable missingListener = () -> {};
     private volatile List<PeerAddress> peers = List.of();
     private volatile @Nullable Search currentSearch;
-    private volatile boolean isSuspended;
+
     private int attempts;
 
-    PeerDiscovery(Executor executor, RandomGenerator random, LongSupplier nanos) {
+    PeerDiscovery(Executor executor, RandomGenerator random, LongSupplier nanos, ViewMode viewMode) {
+        this.viewMode = viewMode;
         this.absentNodes = new AbsentNodes(nanos);
         this.executor = executor;
         this.random = random;
@@ -129,14 +131,6 @@ final class PeerDiscovery extends Discovery {
         missingListener = listener;
     }
 
-    /** Stops or resumes searches and calls. Thread-safe. */
-    void setSuspended(boolean suspended) {
-        isSuspended = suspended;
-        if (suspended) {
-            cancelSearch();
-        }
-    }
-
     /** Replaces the configured addresses. Thread-safe. */
     void peers(Collection<PeerAddress> addresses) {
         List<PeerAddress> former = peers;
@@ -149,7 +143,7 @@ final class PeerDiscovery extends Discovery {
     /** Sends a discovery request to the {@link AbsentNodes}. In a large cluster, a member without a connection is not absent. Does not block. */
     void callAbsentNodes() {
         View current = view;
-        if (isSuspended || current == null || current.getMembers().indexOf(local_addr) >= CALLERS) {
+        if (viewMode.isSuspended() || current == null || current.getMembers().indexOf(local_addr) >= CALLERS) {
             return;
         }
         Set<PhysicalAddress> members = Set.copyOf(rememberMembers());
@@ -193,7 +187,7 @@ final class PeerDiscovery extends Discovery {
 
     @Override
     public void findMembers(@Nullable List<Address> wanted, boolean initial, Responses responses) {
-        if (isSuspended) {
+        if (viewMode.isSuspended()) {
             responses.done();
             return;
         }

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import org.jgroups.Address;
 import org.jgroups.Event;
@@ -33,12 +32,13 @@ import org.jspecify.annotations.Nullable;
 final class SuspicionProtocol extends Protocol {
 
     private final Duration repeatInterval;
+    private final ViewMode viewMode;
     private final BiPredicate<Address, Address> isGone;
     private final Set<NodeId> lost = new HashSet<>();
     private final Set<Address> spared = new HashSet<>();
     private final Set<Address> suspected = new HashSet<>();
     private List<Address> members = List.of();
-    private final AtomicBoolean suspectsAll = new AtomicBoolean();
+
     private @Nullable Future<?> repeatTask;
 
     /**
@@ -48,7 +48,8 @@ final class SuspicionProtocol extends Protocol {
      * @param isGone returns whether nothing listens any longer at the first address, given the address of a later start of the same node as
      *     the second
      */
-    SuspicionProtocol(Duration again, BiPredicate<Address, Address> isGone) {
+    SuspicionProtocol(Duration again, BiPredicate<Address, Address> isGone, ViewMode viewMode) {
+        this.viewMode = viewMode;
         this.repeatInterval = again;
         this.isGone = isGone;
     }
@@ -60,15 +61,11 @@ final class SuspicionProtocol extends Protocol {
         }
     }
 
-    /** Sets whether to suspect all other members, so that this node ends up in a view of its own. Thread-safe; returns immediately. */
-    void setSuspectsAll(boolean all) {
-        if (suspectsAll.getAndSet(all) != all) {
-            reportLater();
-        }
-    }
-
-    /** Uses a pool thread, because a coordinator installs the new view on the reporting thread, and waits for its acknowledgements. */
-    private void reportLater() {
+    /**
+     * Reports the current suspicions on a pool thread, because a coordinator installs the new view on the reporting thread, and waits for its
+     * acknowledgements. While the view is suspended, all other members are suspected, so that this node ends up in a view of its own.
+     */
+    void reportLater() {
         getTransport().getTimer().execute(() -> report(false));
     }
 
@@ -150,7 +147,7 @@ final class SuspicionProtocol extends Protocol {
         synchronized (this) {
             Set<Address> former = previousStarts();
             for (Address member : members) {
-                boolean suspect = suspectsAll.get() || former.contains(member) || isLost(member);
+                boolean suspect = viewMode.isSuspended() || former.contains(member) || isLost(member);
                 if (!suspect) {
                     if (suspected.remove(member)) {
                         back.add(member);

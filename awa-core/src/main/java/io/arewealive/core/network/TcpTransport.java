@@ -11,7 +11,6 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -49,28 +47,18 @@ import org.jspecify.annotations.Nullable;
  * that is sent; the end of a connection is reported to the channel and not to the membership; connections of non-members survive a change
  * of the view; incoming data is validated before it is parsed.
  */
-final class TcpTransport extends TP implements NodeServer.Uplink {
+final class TcpTransport extends TP
+        implements NodeServer.Uplink, InboundPackets.Receiver, MemberConnections.Connections {
 
     private static final Limits QUEUE = new Limits(4_096, 16L << 20, 4_096);
     private static final int MAX_SENDER_THREADS = 512;
     private static final int MAX_HANDSHAKE_THREADS = 32;
-    private static final int UNAUTHENTICATED_QUEUE = 1_024;
-
-    /** Packets of non-members up to this size are read without waiting; the number of such peers is limited. */
-    private static final int SMALL_PACKET = 64 << 10;
-
-    /** The total size of larger packets that may be read from non-members at the same time. */
-    private static final int UNAUTHENTICATED_BYTES = 4 * PacketReader.MAX_PACKET;
-
-    private static final int WAIT_FOR_ROOM_SECONDS = 2;
+    private static final int MAX_NON_MEMBER_ADDRESSES = 1_024;
 
     /** Without a view, a connection is closed when it has been idle for between one and two of these intervals. */
     static final Duration IDLE_INTERVAL = Duration.ofSeconds(12);
 
     private static final short DISCOVERY = ClassConfigurator.getProtocolId(TCPPING.class);
-
-    /** The cost of a refused packet, in microseconds of CPU time. */
-    private static final int REFUSAL_COST = 250;
 
     private final String nodeName;
     private final ProtocolListener uplink;
@@ -81,16 +69,15 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     private final SendQueues<PhysicalAddress> queues;
     private final RestingTimer restingTimer;
     private final NonMemberLimits nonMemberLimits = new NonMemberLimits(this::afterPeriod);
-    private final Semaphore unauthenticatedBytes = new Semaphore(UNAUTHENTICATED_BYTES);
-    private final Set<Address> connectedMembers = new HashSet<>();
-    private final Set<Address> formerMembers = new HashSet<>();
+    private final ViewMode viewMode;
+    private final InboundPackets inbound;
+    private final MemberConnections memberConnections = new MemberConnections(this);
     private NodeConnection.DialOptions dialOptions;
     private volatile Consumer<PhysicalAddress> connectListener = address -> {};
-    private volatile Set<NodeId> lost = Set.of();
+
     private volatile Optional<NodeServer> server = Optional.empty();
     private volatile boolean closing;
     private volatile boolean isSenior = true;
-    private volatile boolean isViewSuspended;
 
     TcpTransport(
             ProtocolListener uplink,
@@ -98,14 +85,17 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
             FramePolicy policy,
             Optional<ClusterKeys> keys,
             TableRoutes routes,
+            ViewMode viewMode,
             Consumer<PhysicalAddress> unreachable) {
         this.routes = routes;
+        this.viewMode = viewMode;
         this.nodeName = threads.nodeName();
         this.keys = keys;
         dialOptions = new NodeConnection.DialOptions(null, 0, 0, keys);
         message_processing_policy = null;
         msg_processing_policy = policy;
         this.uplink = uplink;
+        inbound = new InboundPackets(this, nonMemberLimits, uplink::refused);
         senders = threads.pool("send", MAX_SENDER_THREADS);
         handshakeThreads = threads.pool("handshake", MAX_HANDSHAKE_THREADS);
         queues = new SendQueues<>(senders, QUEUE, this::write, unreachable);
@@ -133,15 +123,9 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
      * view. The senior members suffice to find other nodes.
      */
     void wakeTimerIfSenior() {
-        if (isSenior && !isViewSuspended) {
+        if (isSenior && !viewMode.isSuspended()) {
             restingTimer.wake();
         }
-    }
-
-    /** Sets whether the view is suspended. Idle connections are then closed. Thread-safe. */
-    void setViewSuspended(boolean suspended) {
-        isViewSuspended = suspended;
-        wakeTimerIfSenior();
     }
 
     /** Returns the port that this node listens on, or 0 before the start. */
@@ -224,7 +208,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
             isSenior = changed.size() <= Ring.MAX_SMALL_CLUSTER
                     || changed.getMembers().indexOf(local_addr) < PeerDiscovery.CALLERS;
             wakeTimerIfSenior();
-            updateMemberConnections();
+            memberConnections.update();
         }
         return result;
     }
@@ -236,7 +220,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
             evictNonMembers();
         }
         if (members.contains(address) && !isMember(place)) {
-            updateMemberConnections(); // the address of a new member often arrives after the view
+            memberConnections.update(); // the address of a new member often arrives after the view
         }
         if (isNew && !Objects.equals(address, local_addr)) {
             uplink.addressKnown(address);
@@ -247,7 +231,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     /** Removes non-members from the address caches of JGroups, which otherwise keep them until the view changes. */
     private void evictNonMembers() {
         Set<Address> known = logical_addr_cache.keySet();
-        if (known.size() > members.size() + UNAUTHENTICATED_QUEUE) {
+        if (known.size() > members.size() + MAX_NON_MEMBER_ADDRESSES) {
             Set<Address> nonMembers = new HashSet<>(known);
             nonMembers.removeAll(members);
             nonMembers.remove(local_addr);
@@ -278,60 +262,35 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         return NodeAddress.of(address).filter(NodeAddress::isAnyStart).map(NodeAddress::node);
     }
 
-    /**
-     * Updates the connections of members. The connection to a node that has left the view is closed only if this node considers it lost,
-     * too: the view may come from a node that receives less, and other nodes take a closed connection as a hint that the process has ended.
-     */
-    private void updateMemberConnections() {
-        synchronized (connectedMembers) {
-            formerMembers.addAll(connectedMembers);
-            connectedMembers.clear();
-            members.stream()
-                    .map(logical_addr_cache::get)
-                    .filter(Objects::nonNull)
-                    .forEach(connectedMembers::add);
-            formerMembers.removeAll(connectedMembers);
-        }
-        closeLostConnections();
-    }
-
     /** Replaces the set of nodes that this node considers lost. Thread-safe; returns immediately and closes their connections later. */
     void lost(Set<NodeId> nodes) {
-        Set<NodeId> newlyLost = new HashSet<>(nodes);
-        newlyLost.removeAll(lost);
-        lost = Set.copyOf(nodes);
-        if (isViewSuspended) {
+        Set<NodeId> newlyLost = memberConnections.setLost(nodes);
+        if (viewMode.isSuspended()) {
             getTimer().execute(() -> routes.peersOf(newlyLost).forEach(this::disconnect));
         }
         wakeTimerIfSenior();
-        getTimer().execute(this::closeLostConnections);
+        getTimer().execute(memberConnections::closeLost);
     }
 
-    private void closeLostConnections() {
-        List<Address> gone = new ArrayList<>();
-        synchronized (connectedMembers) {
-            for (Address address : formerMembers) {
-                if (isLost(address) || !isConnectedTo(address)) {
-                    gone.add(address);
-                }
-            }
-            gone.forEach(formerMembers::remove);
-        }
-        gone.forEach(this::disconnect);
-    }
-
-    private void disconnect(Address peer) {
+    @Override
+    public void disconnect(Address peer) {
         queues.clear((PhysicalAddress) peer);
         server.ifPresent(each -> each.drop(peer));
     }
 
-    /** Returns whether all nodes at this address are lost. */
-    private boolean isLost(Address place) {
-        return logical_addr_cache.keySet().stream()
-                .filter(address -> place.equals(logical_addr_cache.get(address)))
-                .allMatch(address -> NodeAddress.of(address)
-                        .filter(found -> lost.contains(found.node()))
-                        .isPresent());
+    @Override
+    public List<Address> memberPeers() {
+        return members.stream()
+                .<Address>map(logical_addr_cache::get)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    @Override
+    public Set<Address> addressesAt(Address peer) {
+        Set<Address> there = new HashSet<>(logical_addr_cache.keySet());
+        there.removeIf(address -> !peer.equals(logical_addr_cache.get(address)));
+        return there;
     }
 
     @Override
@@ -353,56 +312,28 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
             return;
         }
         routes.connectionEnded(peer);
-        if (!isViewSuspended) {
+        if (!viewMode.isSuspended()) {
             restingTimer.wake(); // this node may have been removed from the view
         }
-        Set<Address> there = new HashSet<>(logical_addr_cache.keySet());
-        there.removeIf(address -> !peer.equals(logical_addr_cache.get(address)));
+        Set<Address> there = addressesAt(peer);
         if (!Collections.disjoint(there, members)) {
             there.retainAll(members); // previous processes used the same address
         }
         there.forEach(uplink::connectionClosed);
     }
 
-    /**
-     * Delays large packets of non-members until there is memory for them, because a packet that never ends would hold its memory forever.
-     */
     @Override
     public void receive(NodeConnection from, DataInput in, int length) throws Exception {
-        if (length <= SMALL_PACKET || length > PacketReader.MAX_PACKET || isMember(from.peer())) {
-            read(from, in, length);
-            return;
-        }
-        if (!unauthenticatedBytes.tryAcquire(length, WAIT_FOR_ROOM_SECONDS, TimeUnit.SECONDS)) {
-            String why = "too many large packets at once from peers that are not members";
-            uplink.refused(from.host(), why);
-            throw new PacketReader.Malformed(why);
-        }
-        try {
-            read(from, in, length);
-        } finally {
-            unauthenticatedBytes.release(length);
-        }
+        inbound.receive(from, in, length);
     }
 
-    private void read(NodeConnection from, DataInput in, int length) throws Exception {
-        Address sender = from.peer();
-        PacketReader packet;
-        try {
-            packet = PacketReader.read(in, length);
-        } catch (PacketReader.Malformed e) {
-            uplink.refused(from.host(), String.valueOf(e.getMessage()));
-            throw e;
-        }
-        if (packet.problem().isPresent()) {
-            uplink.refused(from.host(), packet.problem().get());
-            if (!nonMemberLimits.spend(sender, REFUSAL_COST)) {
-                throw new PacketReader.Malformed("too many refused packets");
-            }
-        } else if (!isMember(sender)) {
-            wakeTimerIfSenior();
-            nonMemberLimits.await(sender, packet.cost(length));
-        }
+    @Override
+    public void nonMemberHeard() {
+        wakeTimerIfSenior();
+    }
+
+    @Override
+    public void deliver(PacketReader packet, NodeConnection from) {
         packet.message().filter(message -> isOfThisCluster(message, from)).ifPresent(message -> {
             // a message to a physical address has arrived at the right node, whatever logical address the sender knows
             boolean forUs = packet.multicast()
@@ -426,7 +357,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
     private void learnAddress(Message message, NodeConnection from) {
         Address sender = message.getSrc();
         boolean isFrame = FramePort.isFrame(message);
-        if (sender != null && (isFrame || isViewSuspended) && logical_addr_cache.get(sender) == null) {
+        if (sender != null && (isFrame || viewMode.isSuspended()) && logical_addr_cache.get(sender) == null) {
             boolean unused = addPhysicalAddressToCache(sender, from.peer(), false);
         }
         if (sender != null && isFrame && routes.isUsed()) {
@@ -536,7 +467,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
 
     private void releaseIdleConnections(NodeServer made) {
         Runnable release = () -> {
-            if (isViewSuspended) {
+            if (viewMode.isSuspended()) {
                 made.releaseIdleConnections(getTimer()::execute);
             }
         };
@@ -557,16 +488,11 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
 
     @Override
     public boolean isMember(Address peer) {
-        if (routes.isUsed() && routes.isMember(peer)) {
-            return true;
-        }
-        synchronized (connectedMembers) {
-            return connectedMembers.contains(peer);
-        }
+        return (routes.isUsed() && routes.isMember(peer)) || memberConnections.isMember(peer);
     }
 
-    /** Returns whether there is a connection to this physical address. */
-    boolean isConnectedTo(Address peer) {
+    @Override
+    public boolean isConnectedTo(Address peer) {
         return server.filter(each -> each.isConnectedTo(peer)).isPresent();
     }
 
@@ -576,7 +502,7 @@ final class TcpTransport extends TP implements NodeServer.Uplink {
         }
         int offset = packet.arrayOffset() + packet.position();
         boolean hasConnected = server.get().send(destination, packet.array(), offset, packet.remaining());
-        if (hasConnected && isViewSuspended) {
+        if (hasConnected && viewMode.isSuspended()) {
             uplink.greetingNeeded(destination);
         } else if (hasConnected) {
             connectListener.accept(destination);

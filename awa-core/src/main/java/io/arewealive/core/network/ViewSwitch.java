@@ -16,30 +16,27 @@ import org.jspecify.annotations.Nullable;
 final class ViewSwitch extends Protocol {
     private static final short DISCOVERY = ClassConfigurator.getProtocolId(TCPPING.class);
 
+    private final ViewMode mode;
     private final Consumer<Address> ignoredCallers;
-    private volatile boolean isSuspended;
 
     /**
      * Creates the protocol.
      *
      * @param ignoredCallers receives the sender of each discovery request that is dropped
      */
-    ViewSwitch(Consumer<Address> ignoredCallers) {
+    ViewSwitch(ViewMode mode, Consumer<Address> ignoredCallers) {
+        this.mode = mode;
         this.ignoredCallers = ignoredCallers;
-    }
-
-    void setSuspended(boolean suspended) {
-        isSuspended = suspended;
     }
 
     @Override
     public @Nullable Object down(Message message) {
-        return isSuspended && !local_addr.equals(message.getDest()) ? null : down_prot.down(message);
+        return mode.isSuspended() && !local_addr.equals(message.getDest()) ? null : down_prot.down(message);
     }
 
     @Override
     public @Nullable Object up(Message message) {
-        if (!isSuspended || local_addr.equals(message.getSrc())) {
+        if (!mode.isSuspended() || local_addr.equals(message.getSrc())) {
             return up_prot.up(message);
         }
         if (message.getHeader(DISCOVERY) instanceof PingHeader header && header.type() == PingHeader.GET_MBRS_REQ) {

@@ -130,7 +130,7 @@ class AtRestTest {
 
         Node(Address name, IpAddress place, int seed) {
             this.place = place;
-            discovery = new PeerDiscovery(Runnable::run, new SplittableRandom(seed), () -> 0);
+            discovery = new PeerDiscovery(Runnable::run, new SplittableRandom(seed), () -> 0, new ViewMode());
             discovery.setOwnAddresses(place::equals);
             discovery.sendCacheOnJoin(false);
             Wire wire = new Wire(name);

@@ -36,7 +36,8 @@ class PeerDiscoveryTest {
             .toList();
 
     private final Transport transport = new Transport();
-    private final PeerDiscovery discovery = new PeerDiscovery(Runnable::run, new SplittableRandom(1), () -> 0);
+    private final PeerDiscovery discovery =
+            new PeerDiscovery(Runnable::run, new SplittableRandom(1), () -> 0, new ViewMode());
 
     PeerDiscoveryTest() {
         discovery.setDownProtocol(transport);

@@ -27,7 +27,13 @@ class TcpTransportTest {
         var threads = new ChannelThreads("n", new Threads("n", System::nanoTime));
         var routes = new TableRoutes(NodeId.random(), Runnable::run, System::nanoTime, Duration.ZERO);
         var transport = new TcpTransport(
-                mock(ProtocolListener.class), threads, new FramePolicy(), Optional.empty(), routes, to -> {});
+                mock(ProtocolListener.class),
+                threads,
+                new FramePolicy(),
+                Optional.empty(),
+                routes,
+                new ViewMode(),
+                to -> {});
         ProtocolStack.configure(transport, threads);
         transport.setUpProtocol(mock(Protocol.class));
         transport.getThreadPool().init();
