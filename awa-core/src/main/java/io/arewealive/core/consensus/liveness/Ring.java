@@ -1,11 +1,15 @@
 package io.arewealive.core.consensus.liveness;
 
 import io.arewealive.node.NodeId;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Selects the neighbours of a node on the ring of all nodes in the order of their ids. The ids are random, so the nodes of a rack or a site are
@@ -47,24 +51,55 @@ public final class Ring {
     public static Set<NodeId> neighbours(
             NodeId self, NavigableSet<NodeId> others, Function<NodeId, Presence> presence) {
         Set<NodeId> neighbours = new TreeSet<>();
-        for (NavigableSet<NodeId> direction : List.of(others, others.descendingSet())) {
-            walk(List.of(direction.tailSet(self, false), direction.headSet(self, false)), presence, neighbours);
+        for (Iterator<NodeId> direction : directions(self, others)) {
+            walk(direction, presence, neighbours);
         }
         return neighbours;
     }
 
-    private static void walk(List<Set<NodeId>> arcs, Function<NodeId, Presence> presence, Set<NodeId> neighbours) {
+    /** Returns in each direction the given number of the nearest nodes that are eligible. */
+    public static Set<NodeId> nearest(
+            NodeId self, NavigableSet<NodeId> others, Predicate<NodeId> isEligible, int count) {
+        Set<NodeId> nearest = new TreeSet<>();
+        for (Iterator<NodeId> direction : directions(self, others)) {
+            for (int found = 0; found < count && direction.hasNext(); ) {
+                NodeId node = direction.next();
+                if (isEligible.test(node)) {
+                    nearest.add(node);
+                    found++;
+                }
+            }
+        }
+        return nearest;
+    }
+
+    /** Returns the other nodes in the order in which a walk around the ring passes them, clockwise and anticlockwise. */
+    private static List<Iterator<NodeId>> directions(NodeId self, NavigableSet<NodeId> others) {
+        return others.isEmpty() ? List.of() : List.of(around(self, others), around(self, others.descendingSet()));
+    }
+
+    private static Iterator<NodeId> around(NodeId self, NavigableSet<NodeId> others) {
+        return Stream.iterate(after(self, others), node -> after(node, others))
+                .limit(others.size())
+                .filter(node -> !node.equals(self))
+                .iterator();
+    }
+
+    private static NodeId after(NodeId node, NavigableSet<NodeId> others) {
+        return Objects.requireNonNullElse(others.higher(node), others.first());
+    }
+
+    private static void walk(Iterator<NodeId> direction, Function<NodeId, Presence> presence, Set<NodeId> neighbours) {
         int losses = 0;
         int presumed = 0;
-        for (Set<NodeId> arc : arcs) {
-            for (NodeId node : arc) {
-                neighbours.add(node);
-                Presence known = presence.apply(node);
-                losses += known == Presence.JUST_LOST ? 1 : 0;
-                presumed += known == Presence.PRESUMED ? 1 : 0;
-                if (known == Presence.HEARD || presumed >= lookahead(losses)) {
-                    return;
-                }
+        while (direction.hasNext()) {
+            NodeId node = direction.next();
+            neighbours.add(node);
+            Presence known = presence.apply(node);
+            losses += known == Presence.JUST_LOST ? 1 : 0;
+            presumed += known == Presence.PRESUMED ? 1 : 0;
+            if (known == Presence.HEARD || presumed >= lookahead(losses)) {
+                return;
             }
         }
     }

@@ -2,16 +2,15 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Pings the monitored nodes that are absent while the {@linkplain ViewSuspension view is suspended}, in place of the discovery of JGroups. This
@@ -29,9 +28,9 @@ final class AbsentNodePings {
     private final MachineContext context;
     private final StatusPolling statusPolling;
     private final Map<NodeId, Long> absentSinceNanos = new HashMap<>();
+    private final RoundRobin turns = new RoundRobin();
     private long nextNanos;
     private long nextTurnNanos;
-    private int turn;
 
     AbsentNodePings(MachineContext context, StatusPolling statusPolling) {
         this.context = context;
@@ -61,25 +60,18 @@ final class AbsentNodePings {
             }
         }
         absentSinceNanos.keySet().retainAll(absent);
-        Set<NodeId> nearest = absent.isEmpty() ? Set.of() : nearest(absent);
+        Set<NodeId> nearest = Ring.nearest(context.self(), absent, this::hasEverRun, NEAREST_PER_DIRECTION);
         nearest.forEach(statusPolling::ask);
         if (now - nextTurnNanos >= 0) {
             nextTurnNanos = now + TURN_NANOS;
             absent.removeAll(nearest);
             absent.addAll(neededVoters());
-            pingInTurn(new ArrayList<>(absent));
+            turns.take(List.copyOf(absent), PINGS_PER_TURN).forEach(statusPolling::ask);
         }
     }
 
-    private Set<NodeId> nearest(NavigableSet<NodeId> absent) {
-        Set<NodeId> nearest = new TreeSet<>();
-        for (NavigableSet<NodeId> direction : List.of(absent, absent.descendingSet())) {
-            Stream.concat(direction.tailSet(context.self()).stream(), direction.headSet(context.self()).stream())
-                    .filter(node -> context.state.protocol(node) > Protocol.FIRST) // it has run
-                    .limit(NEAREST_PER_DIRECTION)
-                    .forEach(nearest::add);
-        }
-        return nearest;
+    private boolean hasEverRun(NodeId node) {
+        return context.state.protocol(node) > Protocol.FIRST;
     }
 
     /** Returns the voters that a starting node turns to if its neighbours do not let it catch up. */
@@ -87,12 +79,5 @@ final class AbsentNodePings {
         return context.raft.membership().voters().stream()
                 .filter(voter -> !context.caughtUp && !context.isOnline(voter))
                 .toList();
-    }
-
-    private void pingInTurn(List<NodeId> nodes) {
-        for (int i = 0; i < Math.min(nodes.size(), PINGS_PER_TURN); i++) {
-            turn = (turn + 1) % nodes.size();
-            statusPolling.ask(nodes.get(turn));
-        }
     }
 }

@@ -41,9 +41,9 @@ final class StatusPolling {
     private final Map<Long, Request> requests = new HashMap<>();
     private final List<Round> rounds = new ArrayList<>();
     private final PingSchedule schedule;
+    private final RoundRobin turns = new RoundRobin();
     private long lastRequest;
     private long nextProbeNanos;
-    private int nextProbed;
 
     private record Request(NodeId to, long sentNanos) {}
 
@@ -169,16 +169,9 @@ final class StatusPolling {
             probed.forEach(node -> context.send(node, new Message.Heartbeat(own)));
         }
         if (schedule.takeTurn(own)) {
-            askInTurn(probed);
+            turns.take(probed, context.isLargeCluster ? probed.size() : MAX_PROBES)
+                    .forEach(this::ask);
         }
-    }
-
-    private void askInTurn(List<NodeId> probed) {
-        int count = context.isLargeCluster ? probed.size() : Math.min(probed.size(), MAX_PROBES);
-        for (int i = 0; i < count; i++) {
-            ask(probed.get((nextProbed + i) % probed.size()));
-        }
-        nextProbed = probed.isEmpty() ? 0 : (nextProbed + count) % probed.size();
     }
 
     long deadlineNanos() {

@@ -28,24 +28,44 @@ class RingTest {
     void selectsNeighboursWhereverTheNodeIsOnTheRing(String pattern, String expected) {
         int size = pattern.length() + 1;
         for (int self = 0; self < size; self++) {
-            NavigableMap<NodeId, Integer> distances = new TreeMap<>();
-            for (int distance = 1; distance < size; distance++) {
-                distances.put(id((self + distance) % size), distance);
-            }
+            NavigableMap<NodeId, Integer> distances = distances(self, size);
 
             Set<NodeId> neighbours = Ring.neighbours(
                     id(self),
                     distances.navigableKeySet(),
                     node -> presence(pattern.charAt(distances.getOrDefault(node, 0) - 1)));
 
-            assertEquals(
-                    expected,
-                    neighbours.stream()
-                            .map(distances::get)
-                            .sorted()
-                            .map(String::valueOf)
-                            .collect(Collectors.joining(" ")));
+            assertEquals(expected, describe(neighbours, distances));
         }
+    }
+
+    /** Only the absent nodes are eligible. */
+    @ParameterizedTest
+    @CsvSource({"aaaaaa, 2, 1 2 5 6", "hahahaha, 1, 2 8", "hahahahah, 2, 2 4 6 8", "hhah, 2, 3", "hhh, 2, ''"})
+    void findsNearestEligibleNodesInBothDirections(String pattern, int count, String expected) {
+        for (int self = 0; self <= pattern.length(); self++) {
+            NavigableMap<NodeId, Integer> distances = distances(self, pattern.length() + 1);
+
+            Set<NodeId> nearest = Ring.nearest(
+                    id(self),
+                    distances.navigableKeySet(),
+                    node -> pattern.charAt(distances.getOrDefault(node, 0) - 1) == 'a',
+                    count);
+
+            assertEquals(expected, describe(nearest, distances));
+        }
+    }
+
+    private static NavigableMap<NodeId, Integer> distances(int self, int size) {
+        NavigableMap<NodeId, Integer> distances = new TreeMap<>();
+        for (int distance = 1; distance < size; distance++) {
+            distances.put(id((self + distance) % size), distance);
+        }
+        return distances;
+    }
+
+    private static String describe(Set<NodeId> nodes, NavigableMap<NodeId, Integer> distances) {
+        return nodes.stream().map(distances::get).sorted().map(String::valueOf).collect(Collectors.joining(" "));
     }
 
     private static Ring.Presence presence(char letter) {
