@@ -390,8 +390,19 @@ final class LocalCluster {
         host.log = Optional.of(log);
         host.starts = host.starts.next(incarnationBits.nextInt());
         RecoveredState recovered = log.recovered();
+        var machine = new NodeMachine(setup(host), host.clusterId, recovered, random, now(host)).inEpoch(host.epoch);
+        host.machine = Optional.of(witness.isPresent() ? machine.withWitness() : machine);
+        host.published = Optional.empty();
+        host.nextStepNanos = nanos;
+        host.frozen = false;
+        host.isViewSuspended = false;
+        post(host.id, new Input.StoreOpened(Optional.of(new Input.Stored(0, 0, ChangeHash.EMPTY)), 0, ""));
+        updateViews();
+    }
+
+    NodeSetup setup(Host host) {
         var tuning = new Tuning(liveness, raft, 3, Map.of());
-        var setup = new NodeSetup(
+        return new NodeSetup(
                         host.self,
                         "test",
                         "0",
@@ -406,14 +417,6 @@ final class LocalCluster {
                         tuning,
                         settings -> tuning)
                 .renamed(host.id);
-        var machine = new NodeMachine(setup, host.clusterId, recovered, random, now(host)).inEpoch(host.epoch);
-        host.machine = Optional.of(witness.isPresent() ? machine.withWitness() : machine);
-        host.published = Optional.empty();
-        host.nextStepNanos = nanos;
-        host.frozen = false;
-        host.isViewSuspended = false;
-        post(host.id, new Input.StoreOpened(Optional.of(new Input.Stored(0, 0, ChangeHash.EMPTY)), 0, ""));
-        updateViews();
     }
 
     /** Kills the process. Everything that is not on disk is lost, and the connections are closed. */
