@@ -4,7 +4,6 @@ import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -17,57 +16,27 @@ import java.util.Map;
  * time to be heard before this node contradicts.
  */
 final class DistantNodes {
-    /**
-     * After a time without a quorum, the log is outdated until the leader has received the reports of this side. For this long, known states are
-     * kept.
-     */
-    private static final long REJOIN_NANOS = Duration.ofSeconds(1).toNanos();
-
     private final MachineContext context;
     private final Neighbours neighbours;
     private final NodePresence presence;
+    private final QuorumReturn quorumReturn;
     private final Map<NodeId, Decision> decisionsSeen = new HashMap<>();
-    private boolean hadQuorum;
-    private long lastQuorumNanos;
-    private long rejoinedNanos;
-
-    /** Until when losses are kept that neighbours have passed on during an election. The new leader is about to record them. */
-    private long keepLossesUntilNanos;
 
     /** Identifies a failure decision: each outage has its own beginning. */
     private record Decision(NodeState state, long awaySinceMillis) {}
 
-    DistantNodes(MachineContext context, Neighbours neighbours, NodePresence presence) {
+    DistantNodes(MachineContext context, Neighbours neighbours, NodePresence presence, QuorumReturn quorumReturn) {
         this.context = context;
         this.neighbours = neighbours;
         this.presence = presence;
-        this.lastQuorumNanos = context.now.nanos();
-        this.rejoinedNanos = context.now.nanos();
-        this.keepLossesUntilNanos = context.now.nanos();
-    }
-
-    /** Reports whether this node has a quorum. A loss that is as short as an election does not outdate the log. */
-    void setQuorum(boolean hasQuorum) {
-        long now = context.now.nanos();
-        if (hasQuorum
-                && !hadQuorum
-                && now - lastQuorumNanos > context.tuning.liveness().suspect().toNanos()) {
-            rejoinedNanos = now + REJOIN_NANOS;
-            neighbours.rejoined();
-        }
-        if (hasQuorum && !hadQuorum) {
-            keepLossesUntilNanos = now + REJOIN_NANOS;
-        }
-        if (hadQuorum) {
-            lastQuorumNanos = now;
-        }
-        hadQuorum = hasQuorum;
+        this.quorumReturn = quorumReturn;
     }
 
     /** Takes over the failure decisions. Call only while this node has caught up with the log. */
     void followLog() {
-        boolean isRejoining = context.now.nanos() - rejoinedNanos < 0;
-        boolean keepsLosses = context.now.nanos() - keepLossesUntilNanos < 0;
+        boolean isRejoining = quorumReturn.isRejoining();
+        // The new leader is about to record the losses that neighbours have passed on during the election.
+        boolean keepsLosses = quorumReturn.isRepairing();
         decisionsSeen.keySet().retainAll(context.liveness.nodes());
         for (Peer peer : context.liveness.peers()) {
             context.state.nodeCondition(peer.id()).ifPresent(condition -> {

@@ -33,6 +33,7 @@ final class LargeClusterMonitoring {
     private final FailureConfirmation confirmation;
     private final ViewSuspension viewSuspension;
     private final AbsentNodePings absentNodePings;
+    private final QuorumReturn quorumReturn;
     private final Neighbours neighbours;
     private final DistantNodes distantNodes;
     private final FactsDirectory factsDirectory;
@@ -71,9 +72,10 @@ final class LargeClusterMonitoring {
         this.viewSuspension = new ViewSuspension(context);
         this.absentNodePings = new AbsentNodePings(context, statusPolling);
         this.neighbours = new Neighbours(context, statusPolling, absentNodePings);
-        this.distantNodes = new DistantNodes(context, neighbours, presence);
+        this.quorumReturn = new QuorumReturn(context);
+        this.distantNodes = new DistantNodes(context, neighbours, presence, quorumReturn);
         this.factsDirectory = new FactsDirectory(context, statusPolling, routing);
-        this.reports = new LeaderReports(context, statusPolling, factsDirectory, routing);
+        this.reports = new LeaderReports(context, statusPolling, factsDirectory, routing, quorumReturn);
         this.relay = new ObservationRelay(context, neighbours, distantNodes);
         this.pullTree = new PullTree(context);
         presence.onObservation(transition -> {
@@ -165,7 +167,13 @@ final class LargeClusterMonitoring {
 
     private void update() {
         boolean hasQuorum = hasQuorum();
-        distantNodes.setQuorum(hasQuorum);
+        QuorumReturn.Change change = quorumReturn.update(hasQuorum);
+        if (change != QuorumReturn.Change.NONE) {
+            reports.quorumReturned();
+        }
+        if (change == QuorumReturn.Change.REJOINED) {
+            neighbours.rejoined();
+        }
         viewSuspension.update();
         neighbours.updateSize();
         Set<NodeId> examined = confirmation.nodesToExamine();
@@ -197,7 +205,7 @@ final class LargeClusterMonitoring {
     private Basis currentBasis() {
         return new Basis(
                 presence.transitionCount() + presence.membershipChangeCount(),
-                context.state.failureDecisions().alarms().changeCount(),
+                context.state.failureDecisions().alarms().changeCount() + context.state.protocolChangeCount(),
                 context.raft.membership(),
                 context.leaderContact.map(MachineContext.LeaderContact::leader),
                 context.isLeader(),

@@ -23,16 +23,21 @@ final class LeaderReports {
     private final StatusPolling statusPolling;
     private final FactsDirectory factsDirectory;
     private final TreeRouting routing;
+    private final QuorumReturn quorumReturn;
     private List<Observation> observations = List.of();
     private Optional<NodeId> receiver = Optional.empty();
     private DiskState reportedDisk = DiskState.WORKS;
     private boolean hasNews;
-    private boolean hadQuorum;
-    private long quorumRegainedNanos;
+
     private long nextNanos;
 
     LeaderReports(
-            MachineContext context, StatusPolling statusPolling, FactsDirectory factsDirectory, TreeRouting routing) {
+            MachineContext context,
+            StatusPolling statusPolling,
+            FactsDirectory factsDirectory,
+            TreeRouting routing,
+            QuorumReturn quorumReturn) {
+        this.quorumReturn = quorumReturn;
         this.routing = routing;
         this.context = context;
         this.statusPolling = statusPolling;
@@ -60,14 +65,13 @@ final class LeaderReports {
         return !differing.contains(sent) && context.differsFromLog(sent.node(), sent.state());
     }
 
+    /** The quorum has returned. The leader may have missed the reports until now. */
+    void quorumReturned() {
+        receiver = Optional.empty();
+    }
+
     void tick() {
-        boolean hasRegainedQuorum = context.raft.quorum() && !hadQuorum;
-        hadQuorum = context.raft.quorum();
-        if (hasRegainedQuorum) {
-            quorumRegainedNanos = context.now.nanos();
-        }
-        boolean leaderLacksObservations =
-                !observations.isEmpty() && (hasRegainedQuorum || !receiver.equals(context.raft.leader()));
+        boolean leaderLacksObservations = !observations.isEmpty() && !receiver.equals(context.raft.leader());
         if (context.now.nanos() - nextNanos >= 0 || leaderLacksObservations || reportedDisk != context.disk) {
             takeReport().ifPresent(this::send);
         }
@@ -76,8 +80,9 @@ final class LeaderReports {
     /** Prefers the tree, whose connections are open. Observations also go directly if the tree may be broken, or the first report had no effect. */
     private void send(Report report) {
         boolean isRepeated = !hasNews && !observations.isEmpty();
-        boolean isRepairing = context.now.nanos() - quorumRegainedNanos < REPEAT_NANOS;
-        boolean isTreeInDoubt = observations.stream().anyMatch(each -> isRepairing || mayAffectTree(each));
+
+        boolean isTreeInDoubt =
+                observations.stream().anyMatch(each -> quorumReturn.isRepairing() || mayAffectTree(each));
         if (!routing.sendUpward(report, hasNews || isRepeated) || isRepeated || isTreeInDoubt) {
             context.send(receiver.orElseThrow(), report);
         }

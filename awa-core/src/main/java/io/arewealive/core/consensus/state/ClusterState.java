@@ -80,6 +80,7 @@ public final class ClusterState {
     private FailureDecisions failureDecisions = new FailureDecisions();
     private final Map<NodeId, NodeProgress> progress = new TreeMap<>();
     private final Map<NodeId, Integer> protocols = new TreeMap<>();
+    private long protocolChangeCount;
     private KvState kv = new KvState();
     private RecentCommands recentCommands = new RecentCommands();
     private EventLog events = new EventLog(EventStream.CLUSTER, 0);
@@ -133,6 +134,11 @@ public final class ClusterState {
     /** Returns the progress of a voter, as recorded by the leaders. */
     public NodeProgress progress(NodeId id) {
         return progress.getOrDefault(id, NodeProgress.NONE);
+    }
+
+    /** Returns how often this copy has recorded the protocol version of a node. The number is not replicated. */
+    public long protocolChangeCount() {
+        return protocolChangeCount;
     }
 
     /** Returns the highest version of the {@link Protocol} that a node is known to support. */
@@ -335,6 +341,7 @@ public final class ClusterState {
             } else if (table.find(node).isPresent()) {
                 protocols.put(node, version);
             }
+            protocolChangeCount++;
             return done();
         }
 
