@@ -17,7 +17,6 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,13 +38,10 @@ final class NodePresence {
     /** Without a view, a loss only closes the connection. That is worth doing early, because TCP retransmits at growing intervals. */
     private static final long LASTING_LOSS_WITHOUT_VIEW_MILLIS = 2_000;
 
-    private static final long MAX_CATCH_UP_NANOS = Duration.ofMinutes(1).toNanos();
-    private static final int MAX_ALLOWANCE_SUSPECTS = 8;
-    private static final int ALLOWANCE_PER_PAUSE = 6;
-
     private final MachineContext context;
     private final StatusPolling statusPolling;
     private final LeaderDuties duties;
+    private final HeartbeatTiming timing;
     private final Set<NodeId> suspectedNodes = new HashSet<>();
     private final DepartedNodes departedNodes = new DepartedNodes();
     private Consumer<Transition> observationListener = transition -> {};
@@ -64,12 +60,13 @@ final class NodePresence {
         this.context = context;
         this.statusPolling = statusPolling;
         this.duties = duties;
+        this.timing = new HeartbeatTiming(context);
     }
 
     /** Returns when the next heartbeat is due: once this node has sent nothing to some node for a heartbeat interval. */
     long deadlineNanos() {
         long now = context.now.nanos();
-        long every = context.tuning.liveness().beat().toNanos();
+        long every = timing.intervalNanos();
         if (!maySendHeartbeats()) {
             return now + every;
         }
@@ -131,7 +128,7 @@ final class NodePresence {
 
     /** Adds nodes from which this one may pull as long as it knows no others. */
     void addContacts(List<NodeId> nodes) {
-        if (contacts.addAll(nodes) && pullsFromContacts()) {
+        if (contacts.addAll(nodes) && !context.caughtUp) {
             reportReachable();
         }
     }
@@ -141,7 +138,7 @@ final class NodePresence {
      * this node itself was late.
      */
     private Now arrivalTime(Input.Received in) {
-        long interval = context.tuning.liveness().beat().toNanos();
+        long interval = timing.intervalNanos();
         long waited = Math.max(0, Math.min(interval, context.now.nanos() - in.atNanos()));
         return new Now(context.now.nanos() - waited, context.now.wallMillis() - waited / 1_000_000);
     }
@@ -151,7 +148,7 @@ final class NodePresence {
         if (context.state.table().find(from).isPresent()) {
             context.factsReceipts.put(from, new MachineContext.FactsReceipt(context.now.nanos(), context.lagOf(facts)));
 
-            context.liveness.setAllowance(from, allowanceNanos(from, facts));
+            context.liveness.setAllowance(from, timing.allowanceNanos(from, facts));
             if (facts.differsFrom(context.facts.put(from, facts))) {
                 context.changes.addRows(List.of(from));
             }
@@ -159,26 +156,6 @@ final class NodePresence {
         if (context.raft.leader().filter(from::equals).isPresent()) {
             catchUpIndex = OptionalLong.of(facts.last());
         }
-    }
-
-    /**
-     * Returns how much longer than usual an observer of a large cluster may be silent, because a false alarm costs all nodes an event. A JVM that
-     * loads its classes and replays the log on a busy host is silent for seconds, and one that has just paused is likely to pause again.
-     */
-    private long allowanceNanos(NodeId node, NodeFacts facts) {
-        if (!context.isLargeCluster
-                || !context.raft.quorum()
-                || context.raft.membership().isVoter(node)) {
-            return 0;
-        }
-        long most = MAX_ALLOWANCE_SUSPECTS * context.tuning.liveness().suspect().toNanos();
-        long uptimeNanos = facts.uptimeMillis() * 1_000_000;
-        if (uptimeNanos < (facts.synced() ? MachineContext.STARTUP_NANOS : MAX_CATCH_UP_NANOS)) {
-            return most;
-        }
-        long pauseNanos = facts.pausedMillis() * 1_000_000;
-        boolean isNotable = pauseNanos > context.tuning.liveness().beat().toNanos() / 2;
-        return isNotable ? Math.min(most, ALLOWANCE_PER_PAUSE * Math.min(most, pauseNanos)) : 0;
     }
 
     /**
@@ -234,6 +211,7 @@ final class NodePresence {
     void resetForEpoch() {
         catchUpIndex = OptionalLong.empty();
         catchUpSource = Optional.empty();
+        contacts.clear();
     }
 
     /** Handles a state change that this node has observed itself. */
@@ -356,16 +334,23 @@ final class NodePresence {
         context.liveness.monitoredPeers().forEach(peer -> online.add(peer.id()));
         online.removeIf(node -> !context.liveness.isOnline(node));
         if (online.isEmpty()) {
-            online.addAll(pullsFromContacts() ? contacts : context.otherNodes);
+            online.addAll(sourcesWithoutTable());
         }
         if (context.inCluster) {
             context.raft(new RaftInput.Reachable(List.copyOf(online)));
         }
     }
 
-    /** Returns whether a node that is catching up turns to its contacts, because its view is too large or has no other node. */
-    private boolean pullsFromContacts() {
-        return (context.isLargeCluster || context.otherNodes.isEmpty()) && !context.caughtUp && !contacts.isEmpty();
+    /**
+     * Returns whom to pull from while no node of the table is online. The view alone is not enough: a large one would cost many connections, and a
+     * small one may consist of nodes that have no log either, beside a cluster whose view is suspended.
+     */
+    private Set<NodeId> sourcesWithoutTable() {
+        Set<NodeId> sources = new HashSet<>(context.caughtUp ? List.of() : contacts);
+        if (sources.isEmpty() || !context.isLargeCluster) {
+            sources.addAll(context.otherNodes);
+        }
+        return sources;
     }
 
     /** Updates the monitored nodes and the known addresses from the node table. */
@@ -410,7 +395,7 @@ final class NodePresence {
         if (!maySendHeartbeats()) {
             return;
         }
-        long enough = context.tuning.liveness().beat().toNanos() * 17 / 20;
+        long enough = timing.intervalNanos() * 17 / 20;
         List<NodeId> due = new ArrayList<>();
         for (NodeId node : context.heartbeatReceivers()) {
             if (sendsHeartbeatsToAll || context.now.nanos() - context.lastSentNanos(node) >= enough) {

@@ -27,7 +27,7 @@ class ViewSuspensionTest {
         assertEquals(List.of(), suspended(cluster, cluster.all()));
 
         cluster.local.start(21, false);
-        cluster.local.run(SECOND);
+        cluster.local.run(SECOND.dividedBy(2));
         assertEquals(cluster.all(), suspended(cluster, cluster.all()));
 
         cluster.local.kill(21);
@@ -127,9 +127,11 @@ class ViewSuspensionTest {
         cluster.await(SECOND.multipliedBy(10), observers, observers, ONLINE);
     }
 
-    @Test
-    void allObserversFollowTheNodeOnWhichTheClusterIsRecovered() {
-        var cluster = new LargeCluster(SIZE, 8);
+    /** An observer that has given up its log must not keep pulling from former voters, or from others that have no log either. */
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void allObserversFollowTheNodeOnWhichTheClusterIsRecovered(int seed) {
+        var cluster = new LargeCluster(SIZE, seed);
         List<Integer> voters = cluster.voters();
         List<Integer> observers = cluster.allExcept(voters);
         cluster.local.together(() -> voters.forEach(cluster.local::kill));
