@@ -113,9 +113,12 @@ class RecordedInterfaceIT {
                 if (command.equals("action list")) {
                     await("the node runs the requested action")
                             .atMost(Box.LONGEST)
-                            .until(() -> box.awa("action", "list").out().contains("running"));
+                            .until(() -> Files.exists(box.directory().resolve("stopping")));
                 }
                 Box.Result result = box.awa((command + " --json").split(" "));
+                if (command.equals("action list")) {
+                    Files.delete(box.directory().resolve("stopping")); // lets the action end
+                }
                 addFields(kind(command), result, fields);
             }
             addFields("status", box.awa("status", "--json"), fields);
@@ -141,8 +144,8 @@ class RecordedInterfaceIT {
                 awa.services.web.host = 127.0.0.1
                 awa.services.web.port = 9
                 awa.services.web.start = true
-                awa.services.web.stop = true
-                """);
+                awa.services.web.stop = touch @/stopping; while [ -e @/stopping ]; do sleep 0.1; done
+                """.replace("@", directory.toString()));
     }
 
     /** The command without its arguments. */
