@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine;
 
-import io.arewealive.core.consensus.bootstrap.BootstrapConsensus;
 import io.arewealive.core.consensus.liveness.FailureDetector;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftInput;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -44,10 +42,7 @@ public final class NodeMachine {
     private Optional<ReplicatedSettings> appliedSettings = Optional.empty();
     private final CommandSubmissions submissions;
     private final StatusPolling statusPolling;
-    private final Joining joining;
-    private final JoinStatus joinStatus;
-    private final Optional<BootstrapConsensus> bootstrap;
-    private final Optional<FirstNode> firstNode;
+    private final ClusterSearch search;
     private final Optional<DatabaseDiscovery> discovery;
     private final Admission admission;
     private final StaleVoters staleVoters;
@@ -89,15 +84,8 @@ public final class NodeMachine {
         var quorum = new Quorum(context);
         this.submissions = new CommandSubmissions(context, quorum);
         this.statusPolling = new StatusPolling(context);
-        this.joining = new Joining(context, random);
-        this.bootstrap = setup.arrival()
-                .bootstrapMembers()
-                .filter(members -> clusterId.isEmpty())
-                .map(members -> new BootstrapConsensus(context.self(), members, random, now.nanos()));
-        this.firstNode = setup.arrival()
-                .first()
-                .filter(wait -> clusterId.isEmpty())
-                .map(wait -> new FirstNode(context, wait, random));
+        var refusals = new RefusedPeers();
+        this.search = new ClusterSearch(context, refusals, this::discoveryProblem, random);
         this.staleVoters = new StaleVoters(context, statusPolling, recovered);
         var confirmation = new FailureConfirmation(context);
         this.duties = new LeaderDuties(context, submissions, staleVoters, confirmation, random);
@@ -106,10 +94,8 @@ public final class NodeMachine {
         this.gracefulLeave = new GracefulLeave(context, duties, quorum);
         this.databaseUpdates = new DatabaseUpdates(context);
         this.epochs = new Epochs(context);
-        var refusals = new RefusedPeers();
-        this.joinStatus = new JoinStatus(context, joining, bootstrap, refusals, this::discoveryProblem);
         this.problems =
-                new StatusProblems(context, quorum, joinStatus, refusals, databaseUpdates, epochs, twoNodeQuorum);
+                new StatusProblems(context, quorum, search.status(), refusals, databaseUpdates, epochs, twoNodeQuorum);
         this.statusBuilder = new StatusBuilder(context, quorum, problems);
         this.publisher = new SnapshotPublisher(context, statusBuilder);
         this.presence = new NodePresence(context, statusPolling, duties);
@@ -180,9 +166,7 @@ public final class NodeMachine {
         twoNodeQuorum.tick();
         duties.tick();
         alertTimers.tick();
-        updateBootstrap(f -> f.tick(context.now.nanos(), context.view));
-        firstNode.ifPresentOrElse(FirstNode::tick, joining::tick);
-        joinStatus.tick();
+        search.tick();
         admission.tick();
         ownRowUpdates.tick();
         gracefulLeave.tick();
@@ -244,28 +228,19 @@ public final class NodeMachine {
     public long deadlineNanos() {
         long deadline = Math.min(replication.deadlineNanos(), context.liveness.deadlineNanos(context.now.nanos()));
         deadline = Math.min(deadline, Math.min(submissions.deadlineNanos(), statusPolling.deadlineNanos()));
-        deadline = Math.min(deadline, Math.min(joinDeadlineNanos(), gracefulLeave.deadlineNanos()));
+        deadline = Math.min(deadline, Math.min(search.deadlineNanos(), gracefulLeave.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(linearReads.deadlineNanos(), leaseExpiry.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(presence.deadlineNanos(), databaseUpdates.deadlineNanos()));
         deadline = Math.min(deadline, Math.min(keepAlives.deadlineNanos(), deferrableDeadlineNanos() + slackNanos()));
         deadline = Math.min(deadline, Math.min(twoNodeQuorum.deadlineNanos(), largeCluster.deadlineNanos()));
-        deadline = Math.min(
+        return Math.min(
                 deadline, discovery.map(DatabaseDiscovery::deadlineNanos).orElse(Long.MAX_VALUE));
-        return context.inCluster
-                ? deadline
-                : Math.min(
-                        deadline,
-                        bootstrap.map(BootstrapConsensus::deadlineNanos).orElse(Long.MAX_VALUE));
     }
 
     /** Returns how long deferrable work may wait. At rest, it waits for the step of the next heartbeat. */
     private long slackNanos() {
         long beat = context.tuning.liveness().beat().toNanos();
         return canDeferInputs() ? Math.min(beat, MAX_SLACK_NANOS) : beat / 4;
-    }
-
-    private long joinDeadlineNanos() {
-        return firstNode.map(FirstNode::deadlineNanos).orElseGet(joining::deadlineNanos);
     }
 
     /** Returns whether deferrable inputs need not wake this node: all present nodes are known to be healthy, and Raft waits for none. */
@@ -277,13 +252,6 @@ public final class NodeMachine {
         long deadline =
                 Math.min(duties.deadlineNanos(), Math.min(alertTimers.deadlineNanos(), statusPolling.nextProbeNanos()));
         return Math.min(deadline, publisher.deadlineNanos());
-    }
-
-    /** Applies a call to the bootstrap protocol while this node is in no cluster. */
-    private void updateBootstrap(Function<BootstrapConsensus, List<Effect>> part) {
-        if (!context.inCluster) {
-            bootstrap.ifPresent(f -> part.apply(f).forEach(context::emit));
-        }
     }
 
     private void handle(Input input) {
@@ -324,31 +292,17 @@ public final class NodeMachine {
     }
 
     private void handleJoinInput(Input input) {
-        if (input instanceof Input.OwnAddresses here) {
-            bootstrap.ifPresent(f -> f.setOwnAddresses(here.addresses()));
-        } else if (input instanceof Input.UnresolvedNames names) {
-            joinStatus.namesUnknown(names.addresses());
-        } else if (input instanceof Input.ClusterFound there) {
-            firstNode.ifPresent(f -> f.clusterAt(there.address()));
-        } else if (input instanceof Input.MemberReached member) {
-            joining.memberReached(member.node());
-        } else if (input instanceof Input.ConnectionAccepted) {
-            firstNode.ifPresent(FirstNode::connectionAccepted);
-        } else if (input instanceof Input.PromiseStored kept) {
-            updateBootstrap(f -> f.promiseStored(kept.number()));
-        } else if (input instanceof Input.Bootstrapped founded) {
+        if (input instanceof Input.Bootstrapped founded) {
             bootstrapped(founded);
         } else if (input instanceof Input.ClusterFormed formed) {
             clusterFormed(formed);
         } else if (input instanceof Input.DiscoveryAnswered answered) {
             discovery.ifPresent(each -> each.answered(answered.request(), answered.answer()));
-        } else if (input instanceof Input.NameResolved name) {
-            bootstrap.ifPresent(each -> each.nameResolved(name.address(), name.hosts()));
         } else if (input instanceof Input.NodeIdChanged renamed) {
             renamed(renamed.id());
         } else if (input instanceof Input.DuplicateNode twin) {
             context.expelled(twin.message());
-        } else {
+        } else if (!search.handle(input)) {
             handleRequest(input);
         }
     }
@@ -431,18 +385,13 @@ public final class NodeMachine {
         } else if (!context.inCluster && hasCluster) {
             receivedFromMember(in, message);
         } else if (message instanceof Message.Bootstrap talk) {
-            updateBootstrap(f -> f.received(in.from(), talk.message(), context.now.nanos()));
+            search.received(in.from(), talk.message());
         }
     }
 
     /** Handles a message from a member of a cluster while this node has none. */
     private void receivedFromMember(Input.Received in, Message message) {
-        bootstrap.ifPresent(BootstrapConsensus::clusterSeen);
-        joining.memberReached(in.from());
-        if (message instanceof Message.JoinReply joined
-                && bootstrap.filter(BootstrapConsensus::isBootstrapNode).isEmpty()) {
-            joining.answered(joined).ifPresent(this::joined);
-        }
+        search.receivedFromMember(in.from(), message).ifPresent(this::joined);
         if (context.inCluster && epochs.isLater(in)) {
             beginEpoch(in.message().epoch());
         }
@@ -549,7 +498,7 @@ public final class NodeMachine {
         context.setup = context.setup.renamed(id);
         context.view(context.view); // the other nodes depend on the id of this one
         restart(RecoveredState.empty());
-        joining.renamed();
+        search.renamed();
         context.changedNow();
     }
 
@@ -570,11 +519,11 @@ public final class NodeMachine {
         context.emit(
                 new Effect.LogLine(Severity.INFO, "joined cluster=" + context.setup.cluster() + " id=" + clusterId));
         enterCluster(clusterId);
-        presence.addContacts(joining.members());
+        presence.addContacts(search.members());
         // The pings of the leader and the neighbours may have overtaken the admission.
-        joining.members().forEach(largeCluster::pinged);
-        if (!joining.members().isEmpty()) { // other new nodes may have no data either
-            context.raft(new RaftInput.Reachable(joining.members()));
+        search.members().forEach(largeCluster::pinged);
+        if (!search.members().isEmpty()) { // other new nodes may have no data either
+            context.raft(new RaftInput.Reachable(search.members()));
         }
     }
 
@@ -594,8 +543,7 @@ public final class NodeMachine {
 
     private void viewChanged(Set<NodeId> members) {
         context.view(members);
-        joining.viewChanged();
-        firstNode.ifPresent(FirstNode::viewChanged);
+        search.viewChanged();
         presence.viewChanged();
         context.changes.hurry();
     }
