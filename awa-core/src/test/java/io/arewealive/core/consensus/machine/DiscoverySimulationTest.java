@@ -47,7 +47,7 @@ class DiscoverySimulationTest {
         assertTrue(recoveries > (to - from) / 4, "the faults must cause recoveries: " + recoveries);
     }
 
-    private record Request(LocalCluster.Host host, long number, long sentNanos) {
+    private record Request(SimHost host, long number, long sentNanos) {
         Object answer() {
             return host.answers.get(number);
         }

@@ -44,12 +44,12 @@ abstract class KvCaller {
         private final long invoked;
         private int attempts;
         private boolean mayBeApplied;
-        private LocalCluster.Host host;
+        private SimHost host;
         private long incarnation;
         private long token;
         private long attemptedAt;
 
-        private Call(Optional<KvWrite> write, String key, CommandId id, long invoked, LocalCluster.Host host) {
+        private Call(Optional<KvWrite> write, String key, CommandId id, long invoked, SimHost host) {
             this.write = write;
             this.key = key;
             this.id = id;

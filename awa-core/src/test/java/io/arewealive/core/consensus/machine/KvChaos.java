@@ -197,7 +197,7 @@ final class KvChaos {
     /** Checks that no term has two leaders. */
     private void checkLeaders() {
         cluster.hosts.values().stream()
-                .filter(LocalCluster.Host::isUp)
+                .filter(SimHost::isUp)
                 .forEach(host -> host.published.ifPresent(snapshot -> {
                     ClusterStatus status = snapshot.status();
                     if (status.leader().equals(Optional.of(host.self.name()))) {
@@ -273,7 +273,7 @@ final class KvChaos {
 
     private int leaderOrAny() {
         return cluster.hosts.values().stream()
-                .filter(LocalCluster.Host::isUp)
+                .filter(SimHost::isUp)
                 .flatMap(host -> host.published.stream())
                 .flatMap(snapshot -> snapshot.status().leader().stream())
                 .findFirst()
@@ -367,7 +367,7 @@ final class KvChaos {
         });
         Linearizability.check(history.operations()).orThrow();
         for (int number : all()) {
-            LocalCluster.Host host = cluster.host(number);
+            SimHost host = cluster.host(number);
             if (host.isUp() && host.diskFailed) {
                 cluster.kill(number);
             }

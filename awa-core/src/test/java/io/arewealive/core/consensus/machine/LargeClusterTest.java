@@ -147,7 +147,7 @@ class LargeClusterTest {
     @CsvSource({"3, ONLINE", "7, OFFLINE"})
     void nodeThatHasNotCaughtUpYetMayBeSilentForLonger(int seconds, NodeState shown) {
         var cluster = new LargeCluster(10, seconds);
-        LocalCluster.Host newcomer = cluster.local.start(11, false);
+        SimHost newcomer = cluster.local.start(11, false);
         cluster.local.hangDisk(11);
         cluster.local.run(SECOND);
 
@@ -162,7 +162,7 @@ class LargeClusterTest {
     @CsvSource({"0, 2, OFFLINE", "300, 2, ONLINE", "300, 62, OFFLINE"})
     void observerThatHasJustPausedMayBeSilentForLonger(int firstMillis, int secondsBetween, NodeState shown) {
         var cluster = new LargeCluster(8, secondsBetween);
-        LocalCluster.Host slow = cluster.local.host(5);
+        SimHost slow = cluster.local.host(5);
         slow.frozen = true;
         cluster.local.run(Duration.ofMillis(firstMillis));
         slow.frozen = false;

@@ -72,7 +72,7 @@ final class LeadershipHolder {
             throw new AssertionError(
                     "lease " + lease + " of n" + node + " has expired " + early + " ms before its time");
         }
-        LocalCluster.Host host = cluster.host(node);
+        SimHost host = cluster.host(node);
         if (maySend && host.isUp() && !host.frozen && cluster.nanos() >= nextRequestNanos) {
             nextRequestNanos = cluster.nanos() + RENEWAL_INTERVAL.toNanos();
             send(

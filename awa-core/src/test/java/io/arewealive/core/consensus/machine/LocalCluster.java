@@ -2,13 +2,10 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
-import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
-import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftMessage;
@@ -18,28 +15,18 @@ import io.arewealive.core.consensus.raft.SnapshotMeta;
 import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.OfflineLogSurvey;
-import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.LivenessTiming;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MessageCodec;
-import io.arewealive.core.consensus.step.MonitoringMessage;
-import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.consensus.step.Now;
-import io.arewealive.core.consensus.step.TieBreakerAnswer;
-import io.arewealive.core.consensus.step.TieBreakerRecord;
-import io.arewealive.core.failover.leadership.LastRecovery;
 import io.arewealive.core.storage.log.Disk;
 import io.arewealive.core.storage.log.FileLog;
-import io.arewealive.core.storage.log.LogFailedException;
 import io.arewealive.core.storage.log.LogOptions;
-import io.arewealive.core.storage.log.LogStalledException;
 import io.arewealive.core.storage.log.MemoryDisk;
 import io.arewealive.core.storage.log.SimDisk;
-import io.arewealive.event.Event;
-import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Reading;
@@ -51,10 +38,7 @@ import io.arewealive.node.Votes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -101,7 +85,7 @@ final class LocalCluster {
 
     private static final UUID NO_CLUSTER = new UUID(0, 0);
 
-    final Map<NodeId, Host> hosts = new LinkedHashMap<>();
+    final Map<NodeId, SimHost> hosts = new LinkedHashMap<>();
     private final Set<Link> cuts = new HashSet<>();
 
     /** The connections, in both directions, with the time of their last use. One exists as soon as either node has sent a message to the other. */
@@ -116,6 +100,7 @@ final class LocalCluster {
     private final PriorityQueue<QueuedInput> queue = new PriorityQueue<>();
     private final PriorityQueue<TimedAction> actions = new PriorityQueue<>();
     private final Random random;
+    private final SimRuntime runtime;
     /** The random bits of incarnations. They have their own source, so that they do not influence the course of a seed. */
     private final Random incarnationBits;
 
@@ -173,9 +158,10 @@ final class LocalCluster {
     LocalCluster(long seed) {
         random = new Random(seed);
         incarnationBits = new Random(seed);
+        runtime = new SimRuntime(this, random);
     }
 
-    private NodeSetup.Arrival arrival(Host host) {
+    private NodeSetup.Arrival arrival(SimHost host) {
         return new NodeSetup.Arrival(
                 host.replace,
                 bootstrapMembers.isEmpty()
@@ -185,104 +171,7 @@ final class LocalCluster {
                 database.map(SimDatabase::setup));
     }
 
-    /** A host with a disk, which keeps its content when the process ends. */
-    static final class Host {
-        NodeId id;
-        BootstrapPromise promise = BootstrapPromise.NONE;
-        boolean replace;
-        /** How long the node waits for contact before it bootstraps the cluster, if it is configured as the first one. */
-        Optional<NodeSetup.FirstWait> first = Optional.empty();
-
-        boolean outdated;
-        long committedIndex;
-        Disk disk;
-        Epoch epoch = Epoch.FIRST;
-        final List<Disk> setAside = new ArrayList<>();
-        Node self;
-        Optional<UUID> clusterId = Optional.empty();
-        IncarnationHistory starts = IncarnationHistory.NONE;
-        /** Whether the node reports its previous starts. Earlier versions of AWA do not. */
-        boolean reportsStarts = true;
-
-        /** The protocol version that the node reports. Before {@link Protocol#NEIGHBOURS}, it sends its heartbeats to all nodes. */
-        int protocol = Protocol.VERSION;
-
-        Optional<NodeMachine> machine = Optional.empty();
-        Optional<FileLog> log = Optional.empty();
-        Optional<NodeSnapshot> published = Optional.empty();
-        final List<Event> events = new ArrayList<>();
-        Set<NodeId> lostNodes = Set.of();
-        boolean isViewSuspended;
-        final List<String> logLines = new ArrayList<>();
-        /** The versions of the node table that were written to the database. */
-        final List<Long> storedVersions = new ArrayList<>();
-
-        /** The record of the tie-breaker with the highest number that this node has seen. It outlives the process. */
-        Optional<TieBreakerRecord> seenRecord = Optional.empty();
-
-        final Map<Long, Object> answers = new HashMap<>();
-        final List<KvChange> keyChanges = new ArrayList<>();
-        long nextStepNanos;
-        boolean frozen;
-        boolean diskFull;
-        boolean fullForSnapshots;
-        final List<Effect> stalledEffects = new ArrayList<>();
-        final List<Input> mailbox = new ArrayList<>();
-        long stepCount;
-        long messageCount;
-
-        /** The number of writes to the log. */
-        long writeCount;
-
-        /** The nodes from which this one has pulled, in order and without immediate repetitions. */
-        final List<NodeId> pulledFrom = new ArrayList<>();
-
-        long snapshotCount;
-        boolean diskHangs;
-        /** The database accepts writes but never confirms them. */
-        boolean storeHangs;
-        /** The size of the largest key-value store that the heap can hold, in bytes. */
-        long storeCapacity = Long.MAX_VALUE;
-
-        boolean diskSilent;
-        boolean diskFailed;
-        boolean diskStalled;
-        final Deque<Effect> pendingWrites = new ArrayDeque<>();
-        long syncAt = Long.MAX_VALUE;
-
-        /** The offset of this host's wall clock from the other hosts. */
-        long clockMillis;
-
-        /** When each request was answered. */
-        final Map<Long, Long> answeredAt = new HashMap<>();
-
-        Host(NodeId id, Node self, Disk disk) {
-            this.id = id;
-            this.self = self;
-            this.disk = disk;
-        }
-
-        private void answer(long at, long token, Object answer) {
-            answers.put(token, answer);
-            answeredAt.put(token, at);
-        }
-
-        void seenRecord(TieBreakerRecord record) {
-            if (seenRecord.filter(it -> it.number() >= record.number()).isEmpty()) {
-                seenRecord = Optional.of(record);
-            }
-        }
-
-        boolean isUp() {
-            return machine.isPresent();
-        }
-
-        NodeSnapshot snapshot() {
-            return published.orElseThrow();
-        }
-    }
-
-    Host host(int number) {
+    SimHost host(int number) {
         return hosts.get(id(number));
     }
 
@@ -299,13 +188,13 @@ final class LocalCluster {
     }
 
     /** Starts a node with an empty disk. The first one bootstraps the cluster, the others join it. */
-    Host start(int number, boolean first) {
+    SimHost start(int number, boolean first) {
         return start(node(number), first);
     }
 
     /** Starts a node with this row and an empty disk. The first one bootstraps the cluster, the others join it. */
-    Host start(Node self, boolean first) {
-        var host = new Host(self.id(), self, disks.get());
+    SimHost start(Node self, boolean first) {
+        var host = new SimHost(self.id(), self, disks.get());
         hosts.put(host.id, host);
         if (first) {
             host.clusterId = Optional.of(CLUSTER);
@@ -347,7 +236,7 @@ final class LocalCluster {
 
     /** Does the same as {@code awa recover --force} on a node that is down. */
     void recover(int number) {
-        Host host = host(number);
+        SimHost host = host(number);
         Epoch next = host.epoch.next(new UUID(random.nextLong(), 1));
         FileLog former = open(host);
         var survivor = OfflineLogSurvey.of(host.clusterId.orElseThrow(), former.recovered())
@@ -362,21 +251,21 @@ final class LocalCluster {
     }
 
     /** Starts a node with this row and an empty disk, optionally as the replacement of the node with the same name. */
-    Host join(Node self, boolean replace) {
+    SimHost join(Node self, boolean replace) {
         return join(self, replace, Optional.empty());
     }
 
     /** Starts a node with an empty disk that is configured as the first one of its cluster and waits this long for contact. */
-    Host startFirst(Node self, Duration maxWait) {
+    SimHost startFirst(Node self, Duration maxWait) {
         return startFirst(self, new NodeSetup.FirstWait(maxWait, maxWait));
     }
 
-    Host startFirst(Node self, NodeSetup.FirstWait wait) {
+    SimHost startFirst(Node self, NodeSetup.FirstWait wait) {
         return join(self, false, Optional.of(wait));
     }
 
-    private Host join(Node self, boolean replace, Optional<NodeSetup.FirstWait> first) {
-        var host = new Host(self.id(), self, disks.get());
+    private SimHost join(Node self, boolean replace, Optional<NodeSetup.FirstWait> first) {
+        var host = new SimHost(self.id(), self, disks.get());
         host.replace = replace;
         host.first = first;
         hosts.put(host.id, host);
@@ -385,7 +274,7 @@ final class LocalCluster {
     }
 
     /** Starts the process with the current content of its disk. */
-    void boot(Host host) {
+    void boot(SimHost host) {
         FileLog log = open(host);
         host.log = Optional.of(log);
         host.starts = host.starts.next(incarnationBits.nextInt());
@@ -400,7 +289,7 @@ final class LocalCluster {
         updateViews();
     }
 
-    NodeSetup setup(Host host) {
+    NodeSetup setup(SimHost host) {
         var tuning = new Tuning(liveness, raft, 3, Map.of());
         return new NodeSetup(
                         host.self,
@@ -421,7 +310,7 @@ final class LocalCluster {
 
     /** Kills the process. Everything that is not on disk is lost, and the connections are closed. */
     void kill(int number) {
-        Host host = host(number);
+        SimHost host = host(number);
         host.machine = Optional.empty();
         host.log.ifPresent(LocalCluster::close);
         host.log = Optional.empty();
@@ -443,12 +332,12 @@ final class LocalCluster {
 
     /** Cuts the power of the host. Any part of the pending disk writes may have been completed, and the last one may be torn. */
     void powerLoss(int number) {
-        Host host = host(number);
+        SimHost host = host(number);
         if (host.disk instanceof SimDisk disk) {
             if (!host.pendingWrites.isEmpty() && random.nextBoolean()) {
                 disk.crashAfter(random.nextInt(2 * host.pendingWrites.size() + 1));
                 host.syncAt = nanos;
-                sync(host);
+                runtime.sync(host);
             }
             if (host.isUp()) {
                 kill(number);
@@ -460,7 +349,7 @@ final class LocalCluster {
     }
 
     /** No reply arrives after its connection was closed, where it would prove that its sender is alive. */
-    private static boolean isPingReplyOf(Host host, Input input) {
+    private static boolean isPingReplyOf(SimHost host, Input input) {
         return input instanceof Input.Received received
                 && received.from().equals(host.id)
                 && received.message().withoutEpoch() instanceof Message.PingReply;
@@ -516,31 +405,24 @@ final class LocalCluster {
 
     /** Makes the disk writable again, and executes the stalled writes in order. */
     void repairDisk(int number) {
-        Host host = host(number);
+        SimHost host = host(number);
         host.diskFull = false;
         if (!host.stalledEffects.isEmpty()) {
             if (!host.diskSilent) {
                 post(host.id, new Input.PersistResumed());
             }
             host.diskSilent = false;
-            List.copyOf(host.stalledEffects).forEach(effect -> execute(host, effect));
+            List.copyOf(host.stalledEffects).forEach(effect -> runtime.execute(host, effect));
             host.stalledEffects.clear();
         }
     }
 
-    private void stall(Host host, Effect effect) {
-        if (host.stalledEffects.isEmpty() && !host.diskSilent) {
-            post(host.id, new Input.PersistStalled("no room"));
-        }
-        host.stalledEffects.add(effect);
-    }
-
-    private boolean connected(NodeId a, NodeId b) {
+    boolean connected(NodeId a, NodeId b) {
         return cuts.isEmpty() || !cuts.contains(new Link(a, b));
     }
 
-    private void updateViews() {
-        for (Host host : hosts.values()) {
+    void updateViews() {
+        for (SimHost host : hosts.values()) {
             if (host.isUp() && !postponesViews && !host.isViewSuspended) {
                 Set<NodeId> members = new HashSet<>();
                 hosts.values().stream()
@@ -555,14 +437,14 @@ final class LocalCluster {
     }
 
     /** A node without a view answers the discovery request of a new node with a frame. */
-    private void reachSuspendedSeed(Host newcomer) {
+    private void reachSuspendedSeed(SimHost newcomer) {
         hosts.values().stream()
                 .filter(seed -> seed.isUp() && seed.isViewSuspended && connected(newcomer.id, seed.id))
                 .findFirst()
                 .ifPresent(seed -> post(newcomer.id, new Input.MemberReached(seed.id)));
     }
 
-    private void setViewSuspended(Host host, boolean suspended) {
+    void setViewSuspended(SimHost host, boolean suspended) {
         if (suspended != host.isViewSuspended) {
             host.isViewSuspended = suspended;
             post(host.id, new Input.ViewChanged(Set.of(host.id)));
@@ -586,7 +468,7 @@ final class LocalCluster {
         }
     }
 
-    private static FileLog open(Host host) {
+    static FileLog open(SimHost host) {
         try {
             return FileLog.open(host.disk, LogOptions.small(), () -> 0L);
         } catch (IOException e) {
@@ -594,7 +476,7 @@ final class LocalCluster {
         }
     }
 
-    private static void close(FileLog log) {
+    static void close(FileLog log) {
         try {
             log.close();
         } catch (IOException e) {
@@ -606,7 +488,7 @@ final class LocalCluster {
         return new Now(nanos, nanos / 1_000_000 + clockMillis);
     }
 
-    private Now now(Host host) {
+    Now now(SimHost host) {
         return new Now(nanos, nanos / 1_000_000 + clockMillis + host.clockMillis);
     }
 
@@ -643,7 +525,7 @@ final class LocalCluster {
     private boolean step(long end) {
         long next = queue.isEmpty() ? Long.MAX_VALUE : queue.peek().at();
         next = actions.isEmpty() ? next : Math.min(next, actions.peek().at());
-        for (Host host : hosts.values()) {
+        for (SimHost host : hosts.values()) {
             if (host.isUp() && !host.frozen) {
                 next = Math.min(next, Math.max(nanos, Math.min(host.nextStepNanos, host.syncAt)));
             }
@@ -660,10 +542,10 @@ final class LocalCluster {
             QueuedInput queued = queue.remove();
             due.computeIfAbsent(queued.to(), id -> new ArrayList<>()).add(queued.input());
         }
-        for (Host host : List.copyOf(hosts.values())) {
+        for (SimHost host : List.copyOf(hosts.values())) {
             List<Input> inputs = due.getOrDefault(host.id, List.of());
             if (host.isUp() && !host.frozen && host.syncAt <= nanos) {
-                sync(host);
+                runtime.sync(host);
             }
             if (!host.isUp()) {
                 continue;
@@ -693,211 +575,14 @@ final class LocalCluster {
                 : input;
     }
 
-    private void runStep(Host host, List<Input> inputs) {
+    private void runStep(SimHost host, List<Input> inputs) {
         NodeMachine machine = host.machine.orElseThrow();
         host.stepCount++;
         long late = Math.max(0, nanos - host.nextStepNanos);
         for (Effect effect : machine.step(inputs, now(host), late)) {
-            execute(host, effect);
+            runtime.execute(host, effect);
         }
         host.nextStepNanos = machine.deadlineNanos();
-    }
-
-    private void execute(Host host, Effect effect) {
-        boolean needsDisk = effect instanceof Effect.Persist
-                || effect instanceof Effect.PersistSnapshot
-                || effect instanceof Effect.SaveSnapshot
-                || effect instanceof Effect.SendSnapshotChunk
-                || effect instanceof Effect.TrimLog
-                || effect instanceof Effect.NewEpoch
-                || effect instanceof Effect.FormCluster;
-        if (syncNanos == 0 || !needsDisk) {
-            executeNow(host, effect);
-        } else {
-            if (host.pendingWrites.isEmpty()) {
-                host.syncAt = nanos + syncNanos / 2 + random.nextLong(syncNanos);
-            }
-            host.pendingWrites.add(effect);
-        }
-    }
-
-    /** Completes the pending writes. If the disk fails, the remaining ones stall or are lost, as with the real log writer. */
-    private void sync(Host host) {
-        host.syncAt = Long.MAX_VALUE;
-        while (!host.pendingWrites.isEmpty()) {
-            try {
-                if (!host.diskFailed) {
-                    executeNow(host, host.pendingWrites.getFirst());
-                }
-                host.pendingWrites.removeFirst();
-            } catch (LogStalledException e) {
-                if (!host.diskStalled) {
-                    post(host.id, new Input.PersistStalled(String.valueOf(e.getMessage())));
-                }
-                host.diskStalled = true;
-                host.syncAt = nanos + 1_000_000_000;
-                return;
-            } catch (LogFailedException e) {
-                host.diskFailed = true;
-                post(host.id, new Input.PersistFailed(String.valueOf(e.getMessage())));
-            } catch (SimDisk.Crash e) {
-                kill(Integer.parseInt(host.self.name().substring(1)));
-                ((SimDisk) host.disk).crash();
-                return;
-            }
-        }
-        if (host.diskStalled) {
-            host.diskStalled = false;
-            post(host.id, new Input.PersistResumed());
-        }
-    }
-
-    private void executeNow(Host host, Effect effect) {
-        if (host.storeHangs && (effect instanceof Effect.Store || effect instanceof Effect.RebuildStore)) {
-            return;
-        }
-        if (host.diskFull && (effect instanceof Effect.Persist || effect instanceof Effect.PersistSnapshot)) {
-            stall(host, effect);
-        } else if (host.fullForSnapshots && effect instanceof Effect.SaveSnapshot) {
-            post(host.id, new Input.SnapshotFailed("no room"));
-        } else if (effect instanceof Effect.Persist persist) {
-            if (!host.diskHangs) {
-                host.writeCount++;
-                host.log.orElseThrow().persist(persist.work());
-                if (persist.work().entries().isEmpty()) {
-                    host.log.orElseThrow().writeCommit(); // the real writer does this as soon as it is idle
-                }
-                post(host.id, new Input.Persisted(persist.work().sequence()));
-            }
-        } else if (effect instanceof Effect.PersistSnapshot persist) {
-            host.log.orElseThrow().installSnapshot(persist.work());
-            post(host.id, new Input.Persisted(persist.work().sequence()));
-        } else if (effect instanceof Effect.SaveSnapshot save) {
-            save(host, save);
-        } else if (effect instanceof Effect.SendSnapshotChunk chunk) {
-            var work = chunk.work();
-            host.log
-                    .orElseThrow()
-                    .readSnapshot(work.meta(), work.offset(), work.maxBytes())
-                    .ifPresent(part -> send(
-                            host,
-                            work.to(),
-                            new Message.Raft(new RaftMessage.SnapshotChunk(
-                                            work.term(), work.meta(), work.offset(), part.totalBytes(), part.data()))
-                                    .inEpoch(host.epoch)));
-        } else if (effect instanceof Effect.TrimLog trim) {
-            host.log.orElseThrow().trim(trim.throughIndex());
-        } else if (effect instanceof Effect.Send send
-                && send.message() instanceof Message.Heartbeat
-                && host.protocol < Protocol.NEIGHBOURS) {
-            executeNow(host, new Effect.Broadcast(send.message()));
-        } else if (effect instanceof Effect.Send send) {
-            send(host, send.to(), send.message());
-        } else if (effect instanceof Effect.Broadcast broadcast) {
-            hosts.keySet().stream()
-                    .filter(id -> !id.equals(host.id))
-                    .forEach(id -> send(host, id, broadcast.message()));
-        } else if (effect instanceof Effect.Dial dial) {
-            Host target = hosts.get(dial.node());
-            if (target != null && !target.isUp() && connected(host.id, dial.node())) {
-                post(host.id, new Input.DialRefused(dial.node()));
-            }
-        } else if (effect instanceof Effect.NewEpoch begun) {
-            host.log.ifPresent(LocalCluster::close);
-            host.setAside.add(host.disk);
-            host.disk = disks.get();
-            host.epoch = begun.epoch();
-            host.log = Optional.of(open(host));
-            post(host.id, new Input.EpochBegun(begun.epoch()));
-        } else if (effect instanceof Effect.QueryTieBreaker query) {
-            queryTieBreaker(host, witness.orElseThrow(), query);
-        } else if (effect instanceof Effect.QueryDiscovery query) {
-            database.orElseThrow().request(host, query);
-        } else if (effect instanceof Effect.FormCluster form) {
-            formCluster(host, form.cluster());
-        } else if (effect instanceof Effect.JoinedCluster joined) {
-            host.clusterId = Optional.of(joined.clusterId());
-        } else if (effect instanceof Effect.MarkOutdated) {
-            host.outdated = true;
-        } else if (effect instanceof Effect.StorePromise keep) {
-            host.promise = keep.promise();
-            post(host.id, new Input.PromiseStored(keep.number()));
-        } else if (effect instanceof Effect.Bootstrap request) {
-            bootstrap(host, request.clusterId());
-        } else if (effect instanceof Effect.ChangeNodeId adopt) {
-            hosts.remove(host.id);
-            host.id = adopt.reserved();
-            hosts.put(host.id, host);
-            post(host.id, new Input.NodeIdChanged(host.id));
-            updateViews();
-        } else if (effect instanceof Effect.CommandDone done) {
-            host.answer(nanos, done.token(), done.outcome());
-        } else if (effect instanceof Effect.CommittedIndex reached) {
-            host.committedIndex = reached.logIndex();
-        } else if (effect instanceof Effect.ReadDone done) {
-            host.answer(nanos, done.token(), done.reading());
-        } else if (effect instanceof Effect.KeyChanged changed) {
-            host.keyChanges.add(changed.change());
-        } else if (effect instanceof Effect.StatusDone done) {
-            host.answer(nanos, done.token(), done.status());
-        } else if (effect instanceof Effect.SnapshotDone done) {
-            host.answer(nanos, done.token(), done.outcome());
-        } else if (effect instanceof Effect.LeaveDone done) {
-            host.answer(nanos, done.token(), done);
-        } else if (effect instanceof Effect.Publish publish) {
-            host.published = Optional.of(publish.snapshot());
-            host.snapshotCount++;
-        } else if (effect instanceof Effect.Store store) {
-            var batch = store.batch();
-            host.storedVersions.add(batch.version());
-            post(
-                    host.id,
-                    new Input.StoreWritten(
-                            new Input.Stored(batch.lastApplied(), batch.version(), batch.hash()),
-                            store.clusterEvent(),
-                            store.localEvent()));
-        } else if (effect instanceof Effect.RebuildStore rebuild) {
-            var image = rebuild.image();
-            host.storedVersions.add(image.version());
-            post(
-                    host.id,
-                    new Input.StoreWritten(
-                            new Input.Stored(image.lastApplied(), image.version(), image.hash()),
-                            rebuild.clusterEvent(),
-                            0));
-        } else if (effect instanceof Effect.PublishEvent happened) {
-            host.events.add(happened.event());
-        } else if (effect instanceof Effect.SetSuspectedNodes lost) {
-            host.lostNodes = lost.nodes();
-        } else if (effect instanceof Effect.SetMemberAddresses members) {
-            setViewSuspended(host, members.suspendsView());
-        } else if (effect instanceof Effect.LogLine note) {
-            host.logLines.add(note.text());
-        }
-    }
-
-    /**
-     * Sends a request to the tie-breaker. It arrives after a delay, only after the timeout of the node, or never; the response may be lost,
-     * too.
-     */
-    private void queryTieBreaker(Host host, SimTieBreaker tieBreaker, Effect.QueryTieBreaker query) {
-        SimTieBreaker.Delivery delivery = tieBreaker.nextDelivery();
-        if (delivery != SimTieBreaker.Delivery.DELIVERED) {
-            answer(host, query, new TieBreakerAnswer.Failed("no answer"), SimTieBreaker.TIMEOUT_NANOS);
-        }
-        if (delivery == SimTieBreaker.Delivery.LOST) {
-            return;
-        }
-        IncarnationHistory sender = host.starts;
-        after(delivery == SimTieBreaker.Delivery.DELAYED ? tieBreaker.lateNanos() : tieBreaker.delayNanos(), () -> {
-            TieBreakerAnswer answer = tieBreaker.answer(host, query.newRecord());
-            if (delivery == SimTieBreaker.Delivery.DELIVERED && host.isUp() && host.starts.equals(sender)) {
-                if (answer instanceof TieBreakerAnswer.Written) {
-                    host.seenRecord(query.newRecord().orElseThrow());
-                }
-                answer(host, query, answer, 1_000);
-            }
-        });
     }
 
     /** Schedules an action outside of the nodes. */
@@ -905,53 +590,8 @@ final class LocalCluster {
         actions.add(new TimedAction(nanos + delayNanos, ++lastNumber, action));
     }
 
-    private void answer(Host host, Effect.QueryTieBreaker query, TieBreakerAnswer answer, long afterNanos) {
-        queue.add(new QueuedInput(
-                nanos + afterNanos, ++lastNumber, host.id, new Input.TieBreakerAnswered(query.request(), answer)));
-    }
-
-    /** Does not retry if the disk is full, as the real log writer: the state machine requests a newer snapshot later. */
-    private void save(Host host, Effect.SaveSnapshot save) {
-        try {
-            host.log.orElseThrow().saveSnapshot(save.meta(), save.data().get());
-            post(host.id, new Input.SnapshotSaved(save.meta()));
-        } catch (LogStalledException e) {
-            post(host.id, new Input.SnapshotFailed(String.valueOf(e.getMessage())));
-        }
-    }
-
-    private void formCluster(Host host, ClusterEntry cluster) {
-        host.log.ifPresent(LocalCluster::close);
-        var initial = OfflineLogSurvey.of(cluster.clusterId(), open(host).recovered())
-                .form(
-                        host.id,
-                        cluster,
-                        Map.of(),
-                        LastRecovery.write(Instant.EPOCH),
-                        now(host).wallMillis());
-        host.setAside.add(host.disk);
-        host.disk = disks.get();
-        open(host).installSnapshot(new RaftEffect.PersistSnapshot(0, initial.meta(), initial.data(), true));
-        host.log = Optional.of(open(host));
-        host.epoch = cluster.epoch();
-        host.clusterId = Optional.of(cluster.clusterId());
-        post(host.id, new Input.ClusterFormed(cluster, host.log.get().recovered()));
-    }
-
-    private void bootstrap(Host host, UUID clusterId) {
-        RecoveredState recovered = RecoveredState.forBootstrap(host.id);
-        var state = ClusterState.bootstrapSnapshot(clusterId, Map.of(), 0);
-        host.log.orElseThrow().installSnapshot(new RaftEffect.PersistSnapshot(0, recovered.snapshot(), state, true));
-        host.clusterId = Optional.of(clusterId);
-        post(
-                host.id,
-                new Input.Bootstrapped(
-                        clusterId,
-                        new RecoveredState(recovered.hardState(), 1, recovered.snapshot(), state, List.of())));
-    }
-
-    private void send(Host from, NodeId to, Message message) {
-        Host target = hosts.get(to);
+    void send(SimHost from, NodeId to, Message message) {
+        SimHost target = hosts.get(to);
         from.messageCount++;
         boolean isPull = message.withoutEpoch() instanceof Message.Raft raftMessage
                 && raftMessage.message() instanceof RaftMessage.Pull;
@@ -966,9 +606,7 @@ final class LocalCluster {
         }
         connections.put(new Link(from.id, to), nanos);
         connections.put(new Link(to, from.id), nanos);
-        Message sent = from.reportsStarts ? message : withoutStarts(message);
-        Message copy = MessageCodec.decode(
-                MessageCodec.encode(from.protocol == Protocol.VERSION ? sent : inProtocol(sent, from.protocol)));
+        Message copy = MessageCodec.decode(MessageCodec.encode(EarlierVersions.asSentBy(from, message)));
         long delay = 200_000L + random.nextInt(300_000);
         if (slowPercent > 0 || keepsOrder) {
             delay += random.nextInt(100) < slowPercent ? random.nextInt(400_000_000) : 0;
@@ -987,50 +625,16 @@ final class LocalCluster {
                 new Input.Received(from.id, from.clusterId.orElse(NO_CLUSTER), from.starts.last(), 0, copy)));
     }
 
-    private static Message inProtocol(Message message, int protocol) {
-        if (message instanceof Message.PingReply reply) {
-            return new Message.PingReply(reply.number(), inProtocol(reply.facts(), protocol), reply.starts());
-        }
-        if (message instanceof MonitoringMessage.Report report) {
-            return new Message.Heartbeat(inProtocol(report.facts(), protocol));
-        }
-        return message instanceof Message.Heartbeat heartbeat
-                ? new Message.Heartbeat(inProtocol(heartbeat.facts(), protocol))
-                : message;
-    }
-
-    private static NodeFacts inProtocol(NodeFacts facts, int protocol) {
-        return new NodeFacts(
-                facts.version(),
-                facts.hash(),
-                facts.applied(),
-                facts.last(),
-                facts.term(),
-                facts.role(),
-                facts.synced(),
-                facts.disk(),
-                facts.uptimeMillis(),
-                facts.pausedMillis(),
-                facts.software(),
-                protocol,
-                facts.wallMillis(),
-                facts.maxStoreBytes(),
-                facts.tieBreaker(),
-                facts.platform());
-    }
-
-    private static Message withoutStarts(Message message) {
-        return message.withoutEpoch() instanceof Message.PingReply answer
-                ? new Message.PingReply(answer.number(), answer.facts(), Optional.empty()).inEpoch(message.epoch())
-                : message;
-    }
-
     /** Delivers an input to a node. */
     void post(NodeId to, Input input) {
-        queue.add(new QueuedInput(nanos + 1_000, ++lastNumber, to, input));
+        postAfter(1_000, to, input);
     }
 
-    /** Submits an edit to a node. Its outcome appears in {@link Host#answers} under the returned token. */
+    void postAfter(long delayNanos, NodeId to, Input input) {
+        queue.add(new QueuedInput(nanos + delayNanos, ++lastNumber, to, input));
+    }
+
+    /** Submits an edit to a node. Its outcome appears in {@link SimHost#answers} under the returned token. */
     long edit(int number, CommandId commandId, TableEdit edit, Duration timeout) {
         long token = ++lastToken;
         post(
@@ -1043,15 +647,15 @@ final class LocalCluster {
         return request(host(number), input);
     }
 
-    long request(Host host, LongFunction<Input> input) {
+    long request(SimHost host, LongFunction<Input> input) {
         long token = ++lastToken;
         post(host.id, input.apply(token));
         return token;
     }
 
     /** A random running node, if there is one. */
-    Optional<Host> anyUp(SplittableRandom chance) {
-        List<Host> up = hosts.values().stream().filter(Host::isUp).toList();
+    Optional<SimHost> anyUp(SplittableRandom chance) {
+        List<SimHost> up = hosts.values().stream().filter(SimHost::isUp).toList();
         return up.isEmpty() ? Optional.empty() : Optional.of(up.get(chance.nextInt(up.size())));
     }
 
@@ -1069,7 +673,7 @@ final class LocalCluster {
         return CommandId.madeAt(host(number).committedIndex);
     }
 
-    /** Submits a write of the key-value store to a node. Its outcome appears in {@link Host#answers} under the returned token. */
+    /** Submits a write of the key-value store to a node. Its outcome appears in {@link SimHost#answers} under the returned token. */
     long write(int number, CommandId commandId, KvWrite write, Duration timeout) {
         long token = request(
                 number,
@@ -1091,7 +695,7 @@ final class LocalCluster {
     }
 
     private Object awaitAnswer(int number, long token) {
-        Host host = host(number);
+        SimHost host = host(number);
         runUntil(Duration.ofSeconds(20), "an answer", () -> host.answers.containsKey(token));
         return Objects.requireNonNull(host.answers.get(token));
     }
@@ -1122,19 +726,19 @@ final class LocalCluster {
     private Set<String> leaders() {
         Set<String> leaders = new HashSet<>();
         hosts.values().stream()
-                .filter(Host::isUp)
+                .filter(SimHost::isUp)
                 .forEach(host -> leaders.add(host.snapshot().status().leader().orElse("")));
         return leaders.contains("") ? Set.of() : leaders;
     }
 
     /** Passes an input to a node. */
-    void deliver(Host host, Input input) {
+    void deliver(SimHost host, Input input) {
         post(host.id, input);
     }
 
     String describe() {
         var text = new StringBuilder();
-        for (Host host : hosts.values()) {
+        for (SimHost host : hosts.values()) {
             text.append(host.self.name()).append(host.isUp() ? " up " : " down ");
             host.published.ifPresent(snapshot -> text.append(snapshot.status().version())
                     .append(snapshot.joined() ? " joined" : " not joined")

@@ -92,7 +92,7 @@ class PowerOffTest {
             IntStream.rangeClosed(1, 3).forEach(cluster::kill);
 
             cluster.hosts.values().forEach(cluster::boot);
-            for (LocalCluster.Host host : cluster.hosts.values()) {
+            for (SimHost host : cluster.hosts.values()) {
                 cluster.runUntil(
                         TIMEOUT,
                         host.self.name() + " is current",

@@ -57,7 +57,7 @@ final class SimDatabase {
         IntStream.of(numbers).forEach(number -> cutOff.add(LocalCluster.id(number)));
     }
 
-    void request(LocalCluster.Host host, Effect.QueryDiscovery query) {
+    void request(SimHost host, Effect.QueryDiscovery query) {
         requests++;
         var process = host.machine;
         Consumer<DiscoveryAnswer> reply = answer -> cluster.after(random.nextInt(5_000_000), () -> {

@@ -60,7 +60,7 @@ final class SimTieBreaker {
         return TIMEOUT_NANOS + random.nextInt(900_000_000);
     }
 
-    TieBreakerAnswer answer(LocalCluster.Host host, Optional<TieBreakerRecord> write) {
+    TieBreakerAnswer answer(SimHost host, Optional<TieBreakerRecord> write) {
         if (write.isEmpty()) {
             var found = new TieBreakerAnswer.Found(record, isSplit ? host.self.port() : 4711, host.seenRecord);
             record.ifPresent(host::seenRecord);

@@ -26,7 +26,7 @@ class StepsAtRestTest {
 
         cluster.run(Duration.ofSeconds(SECONDS));
 
-        for (LocalCluster.Host host : cluster.hosts.values()) {
+        for (SimHost host : cluster.hosts.values()) {
             String description = host.self.name() + " of " + count + ": " + host.stepCount + " steps, "
                     + host.snapshotCount + " snapshots";
             boolean votes = host.snapshot().status().voters().contains(host.self.name());

@@ -90,7 +90,7 @@ class ViewSuspensionTest {
         cluster.local.kill(12);
         cluster.local.run(SECOND.plusMillis(delayMillis));
 
-        LocalCluster.Host wiped = cluster.local.startFirst(LocalCluster.node(12), Duration.ofMillis(500));
+        SimHost wiped = cluster.local.startFirst(LocalCluster.node(12), Duration.ofMillis(500));
         cluster.local.run(SECOND);
         assertEquals(LocalCluster.CLUSTER, wiped.clusterId.orElse(LocalCluster.CLUSTER));
     }

@@ -1,0 +1,286 @@
+package io.arewealive.core.consensus.machine;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.raft.IncarnationHistory;
+import io.arewealive.core.consensus.raft.RaftEffect;
+import io.arewealive.core.consensus.raft.RaftMessage;
+import io.arewealive.core.consensus.raft.RecoveredState;
+import io.arewealive.core.consensus.state.ClusterState;
+import io.arewealive.core.consensus.state.OfflineLogSurvey;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.TieBreakerAnswer;
+import io.arewealive.core.failover.leadership.LastRecovery;
+import io.arewealive.core.storage.log.LogFailedException;
+import io.arewealive.core.storage.log.LogStalledException;
+import io.arewealive.core.storage.log.SimDisk;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+
+/** Executes the effects of simulated nodes, in place of the threads, disks and databases of the real runtime. */
+final class SimRuntime {
+    private final LocalCluster cluster;
+    private final Random random;
+
+    SimRuntime(LocalCluster cluster, Random random) {
+        this.cluster = cluster;
+        this.random = random;
+    }
+
+    void execute(SimHost host, Effect effect) {
+        boolean needsDisk = effect instanceof Effect.Persist
+                || effect instanceof Effect.PersistSnapshot
+                || effect instanceof Effect.SaveSnapshot
+                || effect instanceof Effect.SendSnapshotChunk
+                || effect instanceof Effect.TrimLog
+                || effect instanceof Effect.NewEpoch
+                || effect instanceof Effect.FormCluster;
+        if (cluster.syncNanos == 0 || !needsDisk) {
+            executeNow(host, effect);
+        } else {
+            if (host.pendingWrites.isEmpty()) {
+                host.syncAt = cluster.nanos() + cluster.syncNanos / 2 + random.nextLong(cluster.syncNanos);
+            }
+            host.pendingWrites.add(effect);
+        }
+    }
+
+    /** Completes the pending writes. If the disk fails, the remaining ones stall or are lost, as with the real log writer. */
+    void sync(SimHost host) {
+        host.syncAt = Long.MAX_VALUE;
+        while (!host.pendingWrites.isEmpty()) {
+            try {
+                if (!host.diskFailed) {
+                    executeNow(host, host.pendingWrites.getFirst());
+                }
+                host.pendingWrites.removeFirst();
+            } catch (LogStalledException e) {
+                if (!host.diskStalled) {
+                    cluster.post(host.id, new Input.PersistStalled(String.valueOf(e.getMessage())));
+                }
+                host.diskStalled = true;
+                host.syncAt = cluster.nanos() + 1_000_000_000;
+                return;
+            } catch (LogFailedException e) {
+                host.diskFailed = true;
+                cluster.post(host.id, new Input.PersistFailed(String.valueOf(e.getMessage())));
+            } catch (SimDisk.Crash e) {
+                cluster.kill(Integer.parseInt(host.self.name().substring(1)));
+                ((SimDisk) host.disk).crash();
+                return;
+            }
+        }
+        if (host.diskStalled) {
+            host.diskStalled = false;
+            cluster.post(host.id, new Input.PersistResumed());
+        }
+    }
+
+    private void stall(SimHost host, Effect effect) {
+        if (host.stalledEffects.isEmpty() && !host.diskSilent) {
+            cluster.post(host.id, new Input.PersistStalled("no room"));
+        }
+        host.stalledEffects.add(effect);
+    }
+
+    private void executeNow(SimHost host, Effect effect) {
+        if (host.storeHangs && (effect instanceof Effect.Store || effect instanceof Effect.RebuildStore)) {
+            return;
+        }
+        if (host.diskFull && (effect instanceof Effect.Persist || effect instanceof Effect.PersistSnapshot)) {
+            stall(host, effect);
+        } else if (host.fullForSnapshots && effect instanceof Effect.SaveSnapshot) {
+            cluster.post(host.id, new Input.SnapshotFailed("no room"));
+        } else if (effect instanceof Effect.Persist persist) {
+            if (!host.diskHangs) {
+                host.writeCount++;
+                host.log.orElseThrow().persist(persist.work());
+                if (persist.work().entries().isEmpty()) {
+                    host.log.orElseThrow().writeCommit(); // the real writer does this as soon as it is idle
+                }
+                cluster.post(host.id, new Input.Persisted(persist.work().sequence()));
+            }
+        } else if (effect instanceof Effect.PersistSnapshot persist) {
+            host.log.orElseThrow().installSnapshot(persist.work());
+            cluster.post(host.id, new Input.Persisted(persist.work().sequence()));
+        } else if (effect instanceof Effect.SaveSnapshot save) {
+            save(host, save);
+        } else if (effect instanceof Effect.SendSnapshotChunk chunk) {
+            var work = chunk.work();
+            host.log
+                    .orElseThrow()
+                    .readSnapshot(work.meta(), work.offset(), work.maxBytes())
+                    .ifPresent(part -> cluster.send(
+                            host,
+                            work.to(),
+                            new Message.Raft(new RaftMessage.SnapshotChunk(
+                                            work.term(), work.meta(), work.offset(), part.totalBytes(), part.data()))
+                                    .inEpoch(host.epoch)));
+        } else if (effect instanceof Effect.TrimLog trim) {
+            host.log.orElseThrow().trim(trim.throughIndex());
+        } else if (effect instanceof Effect.Send send
+                && send.message() instanceof Message.Heartbeat
+                && host.protocol < Protocol.NEIGHBOURS) {
+            executeNow(host, new Effect.Broadcast(send.message()));
+        } else if (effect instanceof Effect.Send send) {
+            cluster.send(host, send.to(), send.message());
+        } else if (effect instanceof Effect.Broadcast broadcast) {
+            cluster.hosts.keySet().stream()
+                    .filter(id -> !id.equals(host.id))
+                    .forEach(id -> cluster.send(host, id, broadcast.message()));
+        } else if (effect instanceof Effect.Dial dial) {
+            SimHost target = cluster.hosts.get(dial.node());
+            if (target != null && !target.isUp() && cluster.connected(host.id, dial.node())) {
+                cluster.post(host.id, new Input.DialRefused(dial.node()));
+            }
+        } else if (effect instanceof Effect.NewEpoch begun) {
+            host.log.ifPresent(LocalCluster::close);
+            host.setAside.add(host.disk);
+            host.disk = cluster.disks.get();
+            host.epoch = begun.epoch();
+            host.log = Optional.of(LocalCluster.open(host));
+            cluster.post(host.id, new Input.EpochBegun(begun.epoch()));
+        } else if (effect instanceof Effect.QueryTieBreaker query) {
+            queryTieBreaker(host, cluster.witness.orElseThrow(), query);
+        } else if (effect instanceof Effect.QueryDiscovery query) {
+            cluster.database.orElseThrow().request(host, query);
+        } else if (effect instanceof Effect.FormCluster form) {
+            formCluster(host, form.cluster());
+        } else if (effect instanceof Effect.JoinedCluster joined) {
+            host.clusterId = Optional.of(joined.clusterId());
+        } else if (effect instanceof Effect.MarkOutdated) {
+            host.outdated = true;
+        } else if (effect instanceof Effect.StorePromise keep) {
+            host.promise = keep.promise();
+            cluster.post(host.id, new Input.PromiseStored(keep.number()));
+        } else if (effect instanceof Effect.Bootstrap request) {
+            bootstrap(host, request.clusterId());
+        } else if (effect instanceof Effect.ChangeNodeId adopt) {
+            cluster.hosts.remove(host.id);
+            host.id = adopt.reserved();
+            cluster.hosts.put(host.id, host);
+            cluster.post(host.id, new Input.NodeIdChanged(host.id));
+            cluster.updateViews();
+        } else if (effect instanceof Effect.CommandDone done) {
+            host.answer(cluster.nanos(), done.token(), done.outcome());
+        } else if (effect instanceof Effect.CommittedIndex reached) {
+            host.committedIndex = reached.logIndex();
+        } else if (effect instanceof Effect.ReadDone done) {
+            host.answer(cluster.nanos(), done.token(), done.reading());
+        } else if (effect instanceof Effect.KeyChanged changed) {
+            host.keyChanges.add(changed.change());
+        } else if (effect instanceof Effect.StatusDone done) {
+            host.answer(cluster.nanos(), done.token(), done.status());
+        } else if (effect instanceof Effect.SnapshotDone done) {
+            host.answer(cluster.nanos(), done.token(), done.outcome());
+        } else if (effect instanceof Effect.LeaveDone done) {
+            host.answer(cluster.nanos(), done.token(), done);
+        } else if (effect instanceof Effect.Publish publish) {
+            host.published = Optional.of(publish.snapshot());
+            host.snapshotCount++;
+        } else if (effect instanceof Effect.Store store) {
+            var batch = store.batch();
+            host.storedVersions.add(batch.version());
+            cluster.post(
+                    host.id,
+                    new Input.StoreWritten(
+                            new Input.Stored(batch.lastApplied(), batch.version(), batch.hash()),
+                            store.clusterEvent(),
+                            store.localEvent()));
+        } else if (effect instanceof Effect.RebuildStore rebuild) {
+            var image = rebuild.image();
+            host.storedVersions.add(image.version());
+            cluster.post(
+                    host.id,
+                    new Input.StoreWritten(
+                            new Input.Stored(image.lastApplied(), image.version(), image.hash()),
+                            rebuild.clusterEvent(),
+                            0));
+        } else if (effect instanceof Effect.PublishEvent happened) {
+            host.events.add(happened.event());
+        } else if (effect instanceof Effect.SetSuspectedNodes lost) {
+            host.lostNodes = lost.nodes();
+        } else if (effect instanceof Effect.SetMemberAddresses members) {
+            cluster.setViewSuspended(host, members.suspendsView());
+        } else if (effect instanceof Effect.LogLine note) {
+            host.logLines.add(note.text());
+        }
+    }
+
+    /**
+     * Sends a request to the tie-breaker. It arrives after a delay, only after the timeout of the node, or never; the response may be lost,
+     * too.
+     */
+    private void queryTieBreaker(SimHost host, SimTieBreaker tieBreaker, Effect.QueryTieBreaker query) {
+        SimTieBreaker.Delivery delivery = tieBreaker.nextDelivery();
+        if (delivery != SimTieBreaker.Delivery.DELIVERED) {
+            answer(host, query, new TieBreakerAnswer.Failed("no answer"), SimTieBreaker.TIMEOUT_NANOS);
+        }
+        if (delivery == SimTieBreaker.Delivery.LOST) {
+            return;
+        }
+        IncarnationHistory sender = host.starts;
+        cluster.after(
+                delivery == SimTieBreaker.Delivery.DELAYED ? tieBreaker.lateNanos() : tieBreaker.delayNanos(), () -> {
+                    TieBreakerAnswer answer = tieBreaker.answer(host, query.newRecord());
+                    if (delivery == SimTieBreaker.Delivery.DELIVERED && host.isUp() && host.starts.equals(sender)) {
+                        if (answer instanceof TieBreakerAnswer.Written) {
+                            host.seenRecord(query.newRecord().orElseThrow());
+                        }
+                        answer(host, query, answer, 1_000);
+                    }
+                });
+    }
+
+    private void answer(SimHost host, Effect.QueryTieBreaker query, TieBreakerAnswer answer, long afterNanos) {
+        cluster.postAfter(afterNanos, host.id, new Input.TieBreakerAnswered(query.request(), answer));
+    }
+
+    /** Does not retry if the disk is full, as the real log writer: the state machine requests a newer snapshot later. */
+    private void save(SimHost host, Effect.SaveSnapshot save) {
+        try {
+            host.log.orElseThrow().saveSnapshot(save.meta(), save.data().get());
+            cluster.post(host.id, new Input.SnapshotSaved(save.meta()));
+        } catch (LogStalledException e) {
+            cluster.post(host.id, new Input.SnapshotFailed(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void formCluster(SimHost host, ClusterEntry formed) {
+        host.log.ifPresent(LocalCluster::close);
+        var initial = OfflineLogSurvey.of(
+                        formed.clusterId(), LocalCluster.open(host).recovered())
+                .form(
+                        host.id,
+                        formed,
+                        Map.of(),
+                        LastRecovery.write(Instant.EPOCH),
+                        cluster.now(host).wallMillis());
+        host.setAside.add(host.disk);
+        host.disk = cluster.disks.get();
+        LocalCluster.open(host)
+                .installSnapshot(new RaftEffect.PersistSnapshot(0, initial.meta(), initial.data(), true));
+        host.log = Optional.of(LocalCluster.open(host));
+        host.epoch = formed.epoch();
+        host.clusterId = Optional.of(formed.clusterId());
+        cluster.post(host.id, new Input.ClusterFormed(formed, host.log.get().recovered()));
+    }
+
+    private void bootstrap(SimHost host, UUID clusterId) {
+        RecoveredState recovered = RecoveredState.forBootstrap(host.id);
+        var state = ClusterState.bootstrapSnapshot(clusterId, Map.of(), 0);
+        host.log.orElseThrow().installSnapshot(new RaftEffect.PersistSnapshot(0, recovered.snapshot(), state, true));
+        host.clusterId = Optional.of(clusterId);
+        cluster.post(
+                host.id,
+                new Input.Bootstrapped(
+                        clusterId,
+                        new RecoveredState(recovered.hardState(), 1, recovered.snapshot(), state, List.of())));
+    }
+}
