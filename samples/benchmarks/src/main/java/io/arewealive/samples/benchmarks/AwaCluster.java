@@ -17,9 +17,13 @@ final class AwaCluster implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
     private static final Duration HEALTH_POLL_INTERVAL = Duration.ofMillis(50);
-    /** Beyond this number, the running servers leave so little time that the others are started one after the other. */
+
+    /** Beyond this number, a cluster cannot grow on one machine with the normal times of failure detection. */
     private static final int SERVERS_PER_CORE = 10;
 
+    private static final long SETTLE_MILLIS_PER_SERVER = 500;
+    private static final String BEAT = "awa.liveness.beat";
+    private static final String SUSPECT = "awa.liveness.suspect";
     private static final int VOTERS = 3;
 
     private final boolean tls;
@@ -67,14 +71,19 @@ final class AwaCluster implements AutoCloseable {
     }
 
     /** Starts the processes, one for each core at a time, and returns after the last start. */
-    void launch(String... options) throws IOException {
+    void launch(String... options) throws IOException, InterruptedException {
         first().start(options);
         first().awaitServing();
         int cores = Runtime.getRuntime().availableProcessors();
-        for (int i = 1; i < servers.size(); i++) {
-            if (i > SERVERS_PER_CORE * cores) {
+        boolean isCrowded = servers.size() > SERVERS_PER_CORE * cores;
+        if (isCrowded) {
+            slowDownFailureDetection();
+        }
+        int last = servers.size() - 1;
+        for (int i = 1; i <= last; i++) {
+            if (isCrowded && i == last) {
                 servers.get(i - 1).awaitJoined();
-                BenchmarkEnvironment.awaitSpareCpu();
+                restoreFailureDetection();
             } else if (i > 1 && (i - 1) % cores == 0) {
                 servers.get(i - 1).awaitJoined(); // a start keeps a core busy for seconds
             }
@@ -82,8 +91,23 @@ final class AwaCluster implements AutoCloseable {
         }
     }
 
+    /** With each start, all servers need the same cores for seconds. That would cause false alarms, and each of those needs all servers again. */
+    private void slowDownFailureDetection() throws IOException, InterruptedException {
+        first().run("config", "set", SUSPECT, "20s");
+        first().run("config", "set", BEAT, "1s");
+    }
+
+    /** All servers must send heartbeats at the normal rate, and be warmed up for it, before their silence counts as usual. */
+    private void restoreFailureDetection() throws IOException, InterruptedException {
+        Thread.sleep(SETTLE_MILLIS_PER_SERVER * servers.size());
+        first().run("config", "set", BEAT, "");
+        Thread.sleep(SETTLE_MILLIS_PER_SERVER * servers.size());
+        first().run("config", "set", SUSPECT, "");
+        Thread.sleep(SETTLE_MILLIS_PER_SERVER * servers.size());
+    }
+
     /** Starts the first server with these options and joins all others to it. */
-    void start(String... options) throws IOException {
+    void start(String... options) throws IOException, InterruptedException {
         launch(options);
         for (AwaServerProcess server : servers) {
             server.connect();

@@ -209,10 +209,20 @@ final class AwaServerProcess implements AutoCloseable {
 
     /** Returns the wall time of a launcher command for this server, in milliseconds. */
     double measureCommand(String... words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(script.toString()));
+        return measure(command(words));
+    }
+
+    /** Runs a launcher command for this server, which must succeed. */
+    void run(String... words) throws IOException, InterruptedException {
+        double unused = measure(command(words).redirectError(ProcessBuilder.Redirect.INHERIT));
+    }
+
+    private ProcessBuilder command(String... words) {
+        List<String> command = new ArrayList<>(commandPrefix);
+        command.add(script.toString());
         command.addAll(List.of(words));
         command.addAll(List.of("--data", data().toString()));
-        return measure(builder(command));
+        return builder(command);
     }
 
     /**

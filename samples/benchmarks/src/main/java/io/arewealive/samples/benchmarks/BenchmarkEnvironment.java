@@ -1,6 +1,5 @@
 package io.arewealive.samples.benchmarks;
 
-import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -8,8 +7,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The environment of a measurement. Results are comparable only in the same environment.
@@ -63,17 +60,5 @@ record BenchmarkEnvironment(Instant date, int cores, double load, String java, S
                 .flatMap(process -> process.info().totalCpuDuration())
                 .map(used -> used.toMillis() / 1e3)
                 .orElseThrow();
-    }
-
-    /** Waits until the machine has been partly idle for a moment, but at most for twenty seconds. */
-    static void awaitSpareCpu() {
-        var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        double unused = system.getCpuLoad(); // each value covers the time since the previous one
-        for (int i = 0; i < 40; i++) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(500));
-            if (system.getCpuLoad() < 0.85) {
-                return;
-            }
-        }
     }
 }

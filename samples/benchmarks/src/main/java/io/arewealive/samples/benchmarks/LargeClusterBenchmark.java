@@ -22,9 +22,6 @@ final class LargeClusterBenchmark {
     private static final int SETTLE_MILLIS = 30_000;
     private static final int PAUSE_MILLIS = 5_000;
 
-    /** A server that was late during the partition is given more time for a minute, which would delay the report of its hang. */
-    private static final long RECOVERY_MILLIS_PER_SERVER = 600;
-
     private static final int MAX_VICTIMS = 3;
     private static final String ONLINE = "online";
     private static final String OFFLINE = "offline";
@@ -84,10 +81,10 @@ final class LargeClusterBenchmark {
             report(MeasurementNames.CLUSTER_FALSE_ALARMS, "alarms", List.of((double)
                     running.get(0).log().losses()));
             measureRest();
-            if (network.isPresent()) {
-                measurePartition(network.get());
-            }
             measureFaults();
+            if (network.isPresent()) {
+                measurePartition(network.get()); // last, because it may overload the machine for minutes
+            }
         }
 
         private void measureRest() throws IOException, InterruptedException {
@@ -116,7 +113,6 @@ final class LargeClusterBenchmark {
             begin = Instant.now();
             network.setConnected(1, true);
             report(MeasurementNames.PARTITION_HEALED, "ms", List.of(await(begin, running, running, ONLINE)));
-            Thread.sleep(PAUSE_MILLIS + RECOVERY_MILLIS_PER_SERVER * running.size());
         }
 
         private List<AwaServerProcess> side(int namespace) {
