@@ -41,7 +41,6 @@ final class NodePresence {
     private final MachineContext context;
     private final StatusPolling statusPolling;
     private final LeaderDuties duties;
-    private final HeartbeatTiming timing;
     private final Set<NodeId> suspectedNodes = new HashSet<>();
     private final DepartedNodes departedNodes = new DepartedNodes();
     private Consumer<Transition> observationListener = transition -> {};
@@ -60,13 +59,12 @@ final class NodePresence {
         this.context = context;
         this.statusPolling = statusPolling;
         this.duties = duties;
-        this.timing = new HeartbeatTiming(context);
     }
 
     /** Returns when the next heartbeat is due: once this node has sent nothing to some node for a heartbeat interval. */
     long deadlineNanos() {
         long now = context.now.nanos();
-        long every = timing.intervalNanos();
+        long every = context.tuning.liveness().beat().toNanos();
         if (!maySendHeartbeats()) {
             return now + every;
         }
@@ -138,7 +136,7 @@ final class NodePresence {
      * this node itself was late.
      */
     private Now arrivalTime(Input.Received in) {
-        long interval = timing.intervalNanos();
+        long interval = context.tuning.liveness().beat().toNanos();
         long waited = Math.max(0, Math.min(interval, context.now.nanos() - in.atNanos()));
         return new Now(context.now.nanos() - waited, context.now.wallMillis() - waited / 1_000_000);
     }
@@ -148,7 +146,7 @@ final class NodePresence {
         if (context.state.table().find(from).isPresent()) {
             context.factsReceipts.put(from, new MachineContext.FactsReceipt(context.now.nanos(), context.lagOf(facts)));
 
-            context.liveness.setAllowance(from, timing.allowanceNanos(from, facts));
+            context.liveness.setAllowance(from, SilenceAllowance.nanos(context, from, facts));
             if (facts.differsFrom(context.facts.put(from, facts))) {
                 context.changes.addRows(List.of(from));
             }
@@ -395,7 +393,7 @@ final class NodePresence {
         if (!maySendHeartbeats()) {
             return;
         }
-        long enough = timing.intervalNanos() * 17 / 20;
+        long enough = context.tuning.liveness().beat().toNanos() * 17 / 20;
         List<NodeId> due = new ArrayList<>();
         for (NodeId node : context.heartbeatReceivers()) {
             if (sendsHeartbeatsToAll || context.now.nanos() - context.lastSentNanos(node) >= enough) {
