@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import javax.crypto.BadPaddingException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
@@ -18,6 +20,8 @@ final class HandshakeErrors {
 
     /** The TLS alert with which a node without keys responds; see {@link InboundHandshake}. */
     private static final String NO_KEYS_ALERT = "handshake_failure";
+
+    private static final List<String> CLOSING_ALERTS = List.of("close_notify", "user_canceled");
 
     private final BiConsumer<String, String> listener;
 
@@ -53,16 +57,26 @@ final class HandshakeErrors {
                     || each instanceof JGroupsVersions.OtherVersionException) {
                 return Optional.of(String.valueOf(each.getMessage()));
             }
-            if (each instanceof EOFException
-                    || each instanceof SocketException
-                    || each instanceof SocketTimeoutException
-                    || each instanceof SSLPeerUnverifiedException) { // the peer has not presented a certificate yet
+            if (isAbandoned(each)) {
                 return Optional.empty();
             }
         }
         return failure instanceof SSLException
                 ? Optional.of(describeTlsFailure(String.valueOf(failure.getMessage())))
                 : Optional.empty();
+    }
+
+    /**
+     * Returns whether a peer has given up or is late. The alert with which it ends a handshake cannot be decrypted if only one side has switched to the
+     * next session key, which says nothing about the keys of the cluster.
+     */
+    private static boolean isAbandoned(Throwable failure) {
+        return failure instanceof EOFException
+                || failure instanceof SocketException
+                || failure instanceof SocketTimeoutException
+                || failure instanceof SSLPeerUnverifiedException // the peer has not presented a certificate yet
+                || failure instanceof BadPaddingException
+                || CLOSING_ALERTS.stream().anyMatch(String.valueOf(failure.getMessage())::contains);
     }
 
     /** The peer began a TLS handshake, but this node has no keys. */

@@ -7,6 +7,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
 import java.util.stream.Stream;
+import javax.crypto.AEADBadTagException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -22,6 +23,9 @@ class HandshakeErrorsTest {
                 Arguments.of(false, new SSLPeerUnverifiedException("peer not authenticated")),
                 Arguments.of(false, new SSLException("Socket closed", new SocketException("Socket closed"))),
                 Arguments.of(false, new SSLException("Remote host terminated the handshake", new EOFException())),
+                Arguments.of(false, new SSLException("Tag mismatch", new AEADBadTagException("Tag mismatch"))),
+                Arguments.of(false, new SSLException("Received close_notify during handshake")),
+                Arguments.of(false, new SSLHandshakeException("Received fatal alert: user_canceled")),
                 Arguments.of(true, new SSLException("no", new CertificateException("none of this cluster's"))),
                 Arguments.of(true, new SSLHandshakeException("Empty client certificate chain")));
     }

@@ -15,9 +15,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /** Cluster keys from {@code awa init}, and further keys that tests add. */
-record TestKeys(Path directory) {
+public record TestKeys(Path directory) {
 
-    static TestKeys make(Path directory) {
+    public static TestKeys make(Path directory) {
         init(directory, false);
         return new TestKeys(directory);
     }
@@ -70,11 +70,11 @@ record TestKeys(Path directory) {
         return KeyStore.getInstance(file.toFile(), password().toCharArray());
     }
 
-    Path file() {
+    public Path file() {
         return directory.resolve("cluster.p12");
     }
 
-    String password() throws IOException {
+    public String password() throws IOException {
         return Files.readString(directory.resolve("cluster.password")).strip();
     }
 }
