@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import javax.net.ssl.SSLSocket;
 import org.jgroups.util.Util;
 
@@ -66,7 +67,7 @@ final class InboundHandshake {
             int maxPerAddress,
             NonMemberLimits nonMemberLimits,
             Function<Runnable, Future<?>> timeoutScheduler,
-            int timeoutMillis,
+            IntSupplier timeoutMillis,
             Optional<ClusterKeys> keys,
             Consumer<String> exitNoticeListener) {}
 
@@ -138,7 +139,7 @@ final class InboundHandshake {
 
     /** Accepts exit notices and join tokens; any other connection must present a key of the cluster. Returns whether it has done so. */
     private boolean receive(Socket caller, ClusterKeys keys) throws Exception {
-        caller.setSoTimeout(rules.timeoutMillis());
+        caller.setSoTimeout(rules.timeoutMillis().getAsInt());
         byte[] first = caller.getInputStream().readNBytes(Integer.BYTES);
         int magic = first.length == Integer.BYTES ? ByteBuffer.wrap(first).getInt() : 0;
         if (magic == ExitNotice.MAGIC) {
@@ -158,7 +159,7 @@ final class InboundHandshake {
     }
 
     private Socket checked(SSLSocket tlsSocket, ClusterKeys keys) throws IOException {
-        tlsSocket.setSoTimeout(rules.timeoutMillis());
+        tlsSocket.setSoTimeout(rules.timeoutMillis().getAsInt());
         tlsSocket.startHandshake();
         keys.check(tlsSocket.getSession());
         tlsSocket.setSoTimeout(0);

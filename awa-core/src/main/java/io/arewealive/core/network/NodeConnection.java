@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -91,7 +92,10 @@ final class NodeConnection {
      * @param readTimeoutMillis the timeout for each read during the handshake
      */
     record DialOptions(
-            @Nullable InetAddress from, int connectTimeoutMillis, int readTimeoutMillis, Optional<ClusterKeys> keys) {}
+            @Nullable InetAddress from,
+            int connectTimeoutMillis,
+            IntSupplier readTimeoutMillis,
+            Optional<ClusterKeys> keys) {}
 
     /**
      * Connects to a node and identifies this one.
@@ -105,7 +109,7 @@ final class NodeConnection {
         if (destination.equals(socket.getLocalSocketAddress())) {
             throw new IOException("no process listens at " + to + "; the socket connected to itself");
         }
-        socket.setSoTimeout(options.readTimeoutMillis());
+        socket.setSoTimeout(options.readTimeoutMillis().getAsInt());
         if (socket instanceof SSLSocket tlsSocket && options.keys().isPresent()) {
             tlsSocket.startHandshake();
             options.keys().get().check(tlsSocket.getSession());

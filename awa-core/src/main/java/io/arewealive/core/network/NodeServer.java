@@ -237,7 +237,8 @@ final class NodeServer {
      * request of other clients and closes their connection.
      */
     private void receive(Socket checked) throws IOException {
-        NodeConnection caller = NodeConnection.accept(checked, rules.timeoutMillis());
+        NodeConnection caller =
+                NodeConnection.accept(checked, rules.timeoutMillis().getAsInt());
         if (caller.isNode()) {
             NodeConnection kept = activate(caller);
             if (caller.equals(kept) && !isMember(caller)) {

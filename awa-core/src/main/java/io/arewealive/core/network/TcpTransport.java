@@ -55,6 +55,12 @@ final class TcpTransport extends TP
     private static final int MAX_HANDSHAKE_THREADS = 32;
     private static final int MAX_NON_MEMBER_ADDRESSES = 1_024;
 
+    /**
+     * How many times longer a handshake may take without a view. After a partition many nodes need new connections at once. A handshake that times
+     * out on a busy host has used its CPU time and is repeated, which can keep the host overloaded for ever.
+     */
+    private static final int LARGE_CLUSTER_PATIENCE = 10;
+
     /** Without a view, a connection is closed when it has been idle for between one and two of these intervals. */
     static final Duration IDLE_INTERVAL = Duration.ofSeconds(12);
 
@@ -91,7 +97,7 @@ final class TcpTransport extends TP
         this.viewMode = viewMode;
         this.nodeName = threads.nodeName();
         this.keys = keys;
-        dialOptions = new NodeConnection.DialOptions(null, 0, 0, keys);
+        dialOptions = new NodeConnection.DialOptions(null, 0, () -> 0, keys);
         message_processing_policy = null;
         msg_processing_policy = policy;
         this.uplink = uplink;
@@ -104,8 +110,12 @@ final class TcpTransport extends TP
     }
 
     /** Sets the local address and the timeouts for outbound connections. Must be called before the start. */
-    void dialling(@Nullable InetAddress from, int connectMillis, int wordMillis) {
-        dialOptions = new NodeConnection.DialOptions(from, connectMillis, wordMillis, keys);
+    void dialling(@Nullable InetAddress from, int connectMillis, int readMillis) {
+        dialOptions = new NodeConnection.DialOptions(
+                from,
+                connectMillis,
+                () -> viewMode.isSuspended() ? LARGE_CLUSTER_PATIENCE * readMillis : readMillis,
+                keys);
     }
 
     /** Returns the number of packets that were dropped because their destination did not accept them. */
@@ -452,8 +462,8 @@ final class TcpTransport extends TP
 
     /** Schedules a task that closes a connection unless its handshake completes in time. */
     private Future<?> scheduleTimeout(Runnable end) {
-        return Optional.<Future<?>>ofNullable(
-                        getTimer().schedule(end, 2L * dialOptions.readTimeoutMillis(), TimeUnit.MILLISECONDS, true))
+        return Optional.<Future<?>>ofNullable(getTimer()
+                        .schedule(end, 2L * dialOptions.readTimeoutMillis().getAsInt(), TimeUnit.MILLISECONDS, true))
                 .orElseGet(
                         () -> { // the timer has stopped, so the task runs immediately
                             end.run();

@@ -155,13 +155,13 @@ class NodeServerIT {
                 10,
                 new NonMemberLimits(renewal -> {}),
                 end -> CompletableFuture.completedFuture(null),
-                2_000,
+                () -> 2_000,
                 Optional.empty(),
                 secret -> {});
         var server = new NodeServer(
                 new DefaultThreadFactory("awa-test", true),
                 new NodeServer.ListenAddress(InetAddress.getLoopbackAddress(), firstPort, lastPort, null, 0),
-                new NodeConnection.DialOptions(null, 2_000, 2_000, Optional.empty()),
+                new NodeConnection.DialOptions(null, 2_000, () -> 2_000, Optional.empty()),
                 rules,
                 (from, cluster) -> Optional.empty(),
                 inbox,

@@ -4,10 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.node.NodeId;
 import io.arewealive.proof.Ports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -133,6 +138,26 @@ class SuspendedViewIT {
             await().atMost(SOON).until(() -> all.received(0).texts().contains("from the original"));
             assertEquals(List.of("from the original"), all.received(0).texts());
             assertEquals(List.of(), all.received(1).duplicateNodes());
+        }
+    }
+
+    /** Three handshakes time out one after the other on a node with a view, which takes longer than the limit for a whole handshake. */
+    @Test
+    void waitsLongerForHandshakeThanNodeWithView() throws IOException {
+        try (TestChannels large = TestChannels.overTcp(1);
+                TestChannels small = TestChannels.overTcp(1).openAll()) {
+            openSuspended(large, "127.0.0.1", 0);
+            try (var slow = new Socket(InetAddress.getLoopbackAddress(), large.port(0))) {
+                for (int i = 0; i < 3; i++) {
+                    try (var silent = new Socket(InetAddress.getLoopbackAddress(), small.port(0))) {
+                        silent.setSoTimeout((int) SOON.toMillis());
+                        assertEquals(-1, silent.getInputStream().read());
+                    }
+                }
+
+                slow.setSoTimeout(1);
+                assertThrows(SocketTimeoutException.class, slow.getInputStream()::read);
+            }
         }
     }
 
