@@ -33,10 +33,8 @@ import java.util.function.Consumer;
  * node's heartbeats. Called from the node's loop only.
  */
 final class NodePresence {
-    private static final long LASTING_LOSS_MILLIS = 10_000;
-
-    /** Without a view, a loss only closes the connection. That is worth doing early, because TCP retransmits at growing intervals. */
-    private static final long LASTING_LOSS_WITHOUT_VIEW_MILLIS = 2_000;
+    /** After this time the connection to a lost node is closed, because TCP would try it again only seconds after a partition has ended. */
+    private static final long LASTING_LOSS_MILLIS = 2_000;
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
@@ -291,8 +289,7 @@ final class NodePresence {
             return peer.state() == NodeState.LEFT;
         }
         return peer.reason().equals(NodeConditions.PROCESS_ENDED)
-                || Math.abs(context.now.wallMillis() - peer.sinceMillis())
-                        > (context.isViewSuspended ? LASTING_LOSS_WITHOUT_VIEW_MILLIS : LASTING_LOSS_MILLIS);
+                || Math.abs(context.now.wallMillis() - peer.sinceMillis()) > LASTING_LOSS_MILLIS;
     }
 
     private void suspect(NodeId node) {

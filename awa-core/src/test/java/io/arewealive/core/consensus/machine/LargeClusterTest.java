@@ -454,15 +454,16 @@ class LargeClusterTest {
         assertEquals(List.of(), cluster.stateChanges(List.of(18), cluster.all()));
     }
 
-    @Test
-    void silentNodeLeavesTheNetworkViewOnlyAfterSomeTime() {
-        var cluster = new LargeCluster(8, 14);
-        cluster.local.host(8).frozen = true;
+    @ParameterizedTest
+    @ValueSource(ints = {8, 20, 24})
+    void connectionToSilentNodeIsKeptForShortTimeOnly(int size) {
+        var cluster = new LargeCluster(size, 14);
+        cluster.local.host(size).frozen = true;
 
-        cluster.local.run(Duration.ofSeconds(3));
+        cluster.local.run(Duration.ofMillis(2_500));
         assertEquals(Set.of(), cluster.local.host(1).lostNodes);
-        cluster.local.run(Duration.ofSeconds(10));
-        assertEquals(Set.of(LocalCluster.id(8)), cluster.local.host(1).lostNodes);
+        cluster.local.run(Duration.ofSeconds(2));
+        assertEquals(Set.of(LocalCluster.id(size)), cluster.local.host(1).lostNodes);
     }
 
     @ParameterizedTest
