@@ -8,7 +8,6 @@ import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import javax.crypto.BadPaddingException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
@@ -21,7 +20,9 @@ final class HandshakeErrors {
     /** The TLS alert with which a node without keys responds; see {@link InboundHandshake}. */
     private static final String NO_KEYS_ALERT = "handshake_failure";
 
-    private static final List<String> CLOSING_ALERTS = List.of("close_notify", "user_canceled");
+    /** How the JDK reports the alerts that end a handshake. The last is an alert that was sent before its sender had the session key. */
+    private static final List<String> CLOSING_ALERTS =
+            List.of("close_notify", "user_canceled", "Insufficient buffer remaining for AEAD");
 
     private final BiConsumer<String, String> listener;
 
@@ -66,16 +67,12 @@ final class HandshakeErrors {
                 : Optional.empty();
     }
 
-    /**
-     * Returns whether a peer has given up or is late. The alert with which it ends a handshake cannot be decrypted if only one side has switched to the
-     * next session key, which says nothing about the keys of the cluster.
-     */
+    /** Returns whether a peer has given up or is late, which says nothing about its keys. */
     private static boolean isAbandoned(Throwable failure) {
         return failure instanceof EOFException
                 || failure instanceof SocketException
                 || failure instanceof SocketTimeoutException
                 || failure instanceof SSLPeerUnverifiedException // the peer has not presented a certificate yet
-                || failure instanceof BadPaddingException
                 || CLOSING_ALERTS.stream().anyMatch(String.valueOf(failure.getMessage())::contains);
     }
 

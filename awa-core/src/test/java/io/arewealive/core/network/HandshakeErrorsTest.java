@@ -23,7 +23,7 @@ class HandshakeErrorsTest {
                 Arguments.of(false, new SSLPeerUnverifiedException("peer not authenticated")),
                 Arguments.of(false, new SSLException("Socket closed", new SocketException("Socket closed"))),
                 Arguments.of(false, new SSLException("Remote host terminated the handshake", new EOFException())),
-                Arguments.of(false, new SSLException("Tag mismatch", new AEADBadTagException("Tag mismatch"))),
+                Arguments.of(true, new SSLException("Tag mismatch", new AEADBadTagException("Tag mismatch"))),
                 Arguments.of(false, new SSLException("Received close_notify during handshake")),
                 Arguments.of(false, new SSLHandshakeException("Received fatal alert: user_canceled")),
                 Arguments.of(true, new SSLException("no", new CertificateException("none of this cluster's"))),
