@@ -31,8 +31,11 @@ public final class Protocol {
     /** From this version on, a cluster of more than twenty nodes has no JGroups view, and observers report to the leader through other nodes. */
     public static final int NO_VIEW = 7;
 
+    /** From this version on, the observers of a large cluster may send their heartbeats half as often. */
+    public static final int SLOW_HEARTBEATS = 8;
+
     /** The version of this software. */
-    public static final int VERSION = 7;
+    public static final int VERSION = 8;
 
     private Protocol() {}
 }

@@ -39,6 +39,7 @@ final class NodePresence {
     private final MachineContext context;
     private final StatusPolling statusPolling;
     private final LeaderDuties duties;
+    private final HeartbeatTiming timing;
     private final Set<NodeId> suspectedNodes = new HashSet<>();
     private final DepartedNodes departedNodes = new DepartedNodes();
     private Consumer<Transition> observationListener = transition -> {};
@@ -57,12 +58,13 @@ final class NodePresence {
         this.context = context;
         this.statusPolling = statusPolling;
         this.duties = duties;
+        this.timing = new HeartbeatTiming(context);
     }
 
     /** Returns when the next heartbeat is due: once this node has sent nothing to some node for a heartbeat interval. */
     long deadlineNanos() {
         long now = context.now.nanos();
-        long every = context.tuning.liveness().beat().toNanos();
+        long every = timing.intervalNanos();
         if (!maySendHeartbeats()) {
             return now + every;
         }
@@ -134,7 +136,7 @@ final class NodePresence {
      * this node itself was late.
      */
     private Now arrivalTime(Input.Received in) {
-        long interval = context.tuning.liveness().beat().toNanos();
+        long interval = timing.intervalNanos();
         long waited = Math.max(0, Math.min(interval, context.now.nanos() - in.atNanos()));
         return new Now(context.now.nanos() - waited, context.now.wallMillis() - waited / 1_000_000);
     }
@@ -144,7 +146,7 @@ final class NodePresence {
         if (context.state.table().find(from).isPresent()) {
             context.factsReceipts.put(from, new MachineContext.FactsReceipt(context.now.nanos(), context.lagOf(facts)));
 
-            context.liveness.setAllowance(from, SilenceAllowance.nanos(context, from, facts));
+            context.liveness.setAllowance(from, timing.allowanceNanos(from, facts));
             if (facts.differsFrom(context.facts.put(from, facts))) {
                 context.changes.addRows(List.of(from));
             }
@@ -390,7 +392,7 @@ final class NodePresence {
         if (!maySendHeartbeats()) {
             return;
         }
-        long enough = context.tuning.liveness().beat().toNanos() * 17 / 20;
+        long enough = timing.intervalNanos() * 17 / 20;
         List<NodeId> due = new ArrayList<>();
         for (NodeId node : context.heartbeatReceivers()) {
             if (sendsHeartbeatsToAll || context.now.nanos() - context.lastSentNanos(node) >= enough) {

@@ -48,11 +48,11 @@ class LargeClusterTest {
 
         List<Integer> observers = cluster.allExcept(cluster.voters());
         List<Double> sorted = observers.stream().map(rates::get).sorted().toList();
-        assertTrue(sorted.get(sorted.size() / 2) <= 15, "only nodes that serve others send more: " + rates);
+        assertTrue(sorted.get(sorted.size() / 2) <= 10, "only nodes that serve others send more: " + rates);
         double leaderLimit = 40 + cluster.size / 10.0; // it may answer the report of each node
         assertTrue(rates.values().stream().allMatch(rate -> rate <= leaderLimit), rates::toString);
         for (int observer : observers) {
-            assertTrue(rates.getOrDefault(observer, 0.0) <= 30, "n" + observer + " of " + rates);
+            assertTrue(rates.getOrDefault(observer, 0.0) <= 25, "n" + observer + " of " + rates);
             assertTrue(
                     cluster.local.connectionCount(observer) <= (cluster.size <= 100 ? 20 : 25),
                     "n" + observer + ": " + cluster.local.connectionCount(observer));
@@ -74,7 +74,7 @@ class LargeClusterTest {
         List<Double> rates =
                 cluster.messagesPerSecond().values().stream().sorted().toList();
 
-        assertTrue(rates.get(size / 3) <= 12, rates::toString);
+        assertTrue(rates.get(size / 3) <= 7.5, rates::toString);
         assertEquals(List.of(), cluster.stateChanges(cluster.all(), cluster.all()));
         cluster.local.host(5).frozen = true;
         cluster.await(SECOND, cluster.allExcept(List.of(5)), List.of(5), OFFLINE);
@@ -90,6 +90,36 @@ class LargeClusterTest {
                         .forEach(subject -> assertEquals(
                                 Optional.empty(),
                                 cluster.status(viewer, subject).reportedBy())));
+    }
+
+    /** An observer sends a heartbeat every 400 ms. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 80, 160, 240, 320})
+    void observerMayPauseForThirdOfSecondAndItsHangIsFoundInTimeAtAnyMoment(int phaseMillis) {
+        var cluster = new LargeCluster(8, 3);
+        cluster.local.run(Duration.ofMillis(phaseMillis));
+        cluster.local.host(5).frozen = true;
+        cluster.local.run(Duration.ofMillis(333));
+        cluster.local.host(5).frozen = false;
+        cluster.local.run(SECOND);
+        assertEquals(List.of(), cluster.stateChanges(cluster.all(), cluster.all()));
+
+        cluster.local.host(8).frozen = true;
+
+        cluster.await(Duration.ofMillis(920), cluster.allExcept(List.of(8)), List.of(8), OFFLINE);
+    }
+
+    @Test
+    void neighbourOfAnEarlierVersionGetsHeartbeatsAtTheFullRate() {
+        var cluster = new LargeCluster(12, 16);
+        cluster.local.kill(7);
+        cluster.local.host(7).protocol = Protocol.SLOW_HEARTBEATS - 1;
+        cluster.local.boot(cluster.local.host(7));
+        cluster.local.run(Duration.ofSeconds(3));
+
+        Map<Integer, Double> rates = cluster.messagesPerSecond();
+
+        assertTrue(rates.getOrDefault(8, 0.0) > 10 && rates.getOrDefault(11, 0.0) < 10, rates::toString);
     }
 
     /** The new node has no table for four seconds, because its disk is slow. */
