@@ -137,7 +137,8 @@ class JmxPortIT {
                 """);
         box.start("--first").awaitServing();
 
-        Box.Result byKeys = box.awa("node", "list", "--at", at());
+        // The server creates its certificate during the first connection.
+        Box.Result byKeys = box.awa("node", "list", "--at", at(), "--timeout", "60");
         assertEquals(0, byKeys.code(), byKeys::toString);
         Box.Result byPem = box.awa("node", "list", "--at", at(), "--config", clientSettings.toString());
         assertEquals(0, byPem.code(), byPem::toString);

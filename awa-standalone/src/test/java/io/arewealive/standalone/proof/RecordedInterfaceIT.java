@@ -11,6 +11,7 @@ import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +118,7 @@ class RecordedInterfaceIT {
                 }
                 Box.Result result = box.awa((command + " --json").split(" "));
                 if (command.equals("action list")) {
-                    Files.delete(box.directory().resolve("stopping")); // lets the action end
+                    endAction(box.directory().resolve("stopping"));
                 }
                 addFields(kind(command), result, fields);
             }
@@ -125,6 +126,14 @@ class RecordedInterfaceIT {
             RecordedInterface.check("json", fields);
             RecordedInterface.check("mbeans", beans(box.data()));
         }
+    }
+
+    /** Sends the line that the action waits for. Opening a FIFO for reading and writing does not block if the action has ended. */
+    private static void endAction(Path fifo) throws IOException {
+        try (var pipe = new RandomAccessFile(fifo.toFile(), "rw")) {
+            pipe.write('\n');
+        }
+        Files.delete(fifo);
     }
 
     private static void prepare(Path directory) throws IOException {
@@ -144,7 +153,7 @@ class RecordedInterfaceIT {
                 awa.services.web.host = 127.0.0.1
                 awa.services.web.port = 9
                 awa.services.web.start = true
-                awa.services.web.stop = touch @/stopping; while [ -e @/stopping ]; do sleep 0.1; done
+                awa.services.web.stop = mkfifo @/stopping && read line < @/stopping
                 """.replace("@", directory.toString()));
     }
 

@@ -153,9 +153,16 @@ class ThreadsTest {
         for (int i = 0; i <= LogLineQueue.MAX_LINES; i++) {
             assertEquals("line " + i, appender.next());
         }
-        threads.restarting("writing", () -> log.warn("after {}", 1, new AssertionError("planted")))
+    }
+
+    @Test
+    void queuedLineKeepsItsException() throws Exception {
+        appender.release.countDown();
+
+        threads.restarting("writing", () -> AsyncLogger.named(NAME).warn("step {}", 1, new AssertionError("planted")))
                 .start();
-        assertEquals("after 1", appender.next());
+
+        assertEquals("step 1", appender.next());
         assertInstanceOf(AssertionError.class, throwableOf(appender.last));
     }
 
