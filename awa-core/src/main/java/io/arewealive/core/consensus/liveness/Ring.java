@@ -4,12 +4,10 @@ import io.arewealive.node.NodeId;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Selects the neighbours of a node on the ring of all nodes in the order of their ids. The ids are random, so the nodes of a rack or a site are
@@ -79,14 +77,19 @@ public final class Ring {
     }
 
     private static Iterator<NodeId> around(NodeId self, NavigableSet<NodeId> others) {
-        return Stream.iterate(after(self, others), node -> after(node, others))
-                .limit(others.size())
-                .filter(node -> !node.equals(self))
-                .iterator();
-    }
+        Iterator<NodeId> after = others.tailSet(self, false).iterator();
+        Iterator<NodeId> before = others.headSet(self, false).iterator();
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return after.hasNext() || before.hasNext();
+            }
 
-    private static NodeId after(NodeId node, NavigableSet<NodeId> others) {
-        return Objects.requireNonNullElse(others.higher(node), others.first());
+            @Override
+            public NodeId next() {
+                return after.hasNext() ? after.next() : before.next();
+            }
+        };
     }
 
     private static void walk(Iterator<NodeId> direction, Function<NodeId, Presence> presence, Set<NodeId> neighbours) {

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.node.NodeId;
@@ -60,7 +59,8 @@ final class AbsentNodePings {
             }
         }
         absentSinceNanos.keySet().retainAll(absent);
-        Set<NodeId> nearest = Ring.nearest(context.self(), absent, this::hasEverRun, NEAREST_PER_DIRECTION);
+        Set<NodeId> nearest =
+                Ring.nearest(context.self(), absent, context.state::hasRecordedProtocol, NEAREST_PER_DIRECTION);
         nearest.forEach(statusPolling::ask);
         if (now - nextTurnNanos >= 0) {
             nextTurnNanos = now + TURN_NANOS;
@@ -68,10 +68,6 @@ final class AbsentNodePings {
             absent.addAll(neededVoters());
             turns.take(List.copyOf(absent), PINGS_PER_TURN).forEach(statusPolling::ask);
         }
-    }
-
-    private boolean hasEverRun(NodeId node) {
-        return context.state.protocol(node) > Protocol.FIRST;
     }
 
     /** Returns the voters that a starting node turns to if its neighbours do not let it catch up. */

@@ -51,7 +51,8 @@ final class LargeClusterMonitoring {
     /** What the selection depends on, in a form that is cheap to compare in every step. */
     private record Basis(
             long presenceChanges,
-            long decisions,
+            long decisionChanges,
+            long protocolChanges,
             Membership voters,
             Optional<NodeId> lastLeader,
             boolean isLeader,
@@ -205,7 +206,8 @@ final class LargeClusterMonitoring {
     private Basis currentBasis() {
         return new Basis(
                 presence.transitionCount() + presence.membershipChangeCount(),
-                context.state.failureDecisions().alarms().changeCount() + context.state.protocolChangeCount(),
+                context.state.failureDecisions().alarms().changeCount(),
+                context.state.protocolChangeCount(),
                 context.raft.membership(),
                 context.leaderContact.map(MachineContext.LeaderContact::leader),
                 context.isLeader(),

@@ -28,6 +28,7 @@ final class LeaderReports {
     private Optional<NodeId> receiver = Optional.empty();
     private DiskState reportedDisk = DiskState.WORKS;
     private boolean hasNews;
+    private boolean mayBeMissed;
 
     private long nextNanos;
 
@@ -67,11 +68,12 @@ final class LeaderReports {
 
     /** The quorum has returned. The leader may have missed the reports until now. */
     void quorumReturned() {
-        receiver = Optional.empty();
+        mayBeMissed = true;
     }
 
     void tick() {
-        boolean leaderLacksObservations = !observations.isEmpty() && !receiver.equals(context.raft.leader());
+        boolean leaderLacksObservations =
+                !observations.isEmpty() && (mayBeMissed || !receiver.equals(context.raft.leader()));
         if (context.now.nanos() - nextNanos >= 0 || leaderLacksObservations || reportedDisk != context.disk) {
             takeReport().ifPresent(this::send);
         }
@@ -103,6 +105,7 @@ final class LeaderReports {
     /** Returns the current report and schedules the next one; empty unless another node is the leader. */
     private Optional<Report> takeReport() {
         receiver = context.raft.leader();
+        mayBeMissed = false;
         if (!context.caughtUp || context.leaving || context.isLeader() || receiver.isEmpty()) {
             return Optional.empty();
         }

@@ -78,7 +78,7 @@ final class ViewSuspension {
     /** The log counts first, because the facts of a distant node may be those of its previous start. */
     private boolean needsView(NodeId node) {
         return !node.equals(context.self())
-                && (context.state.protocol(node) > Protocol.FIRST || context.isKnownToLack(node, Protocol.NO_VIEW));
+                && (context.state.hasRecordedProtocol(node) || context.isKnownToLack(node, Protocol.NO_VIEW));
     }
 
     private Map<NodeId, String> addressesOf(List<Node> nodes) {

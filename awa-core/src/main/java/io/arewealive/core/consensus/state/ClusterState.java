@@ -141,6 +141,11 @@ public final class ClusterState {
         return protocolChangeCount;
     }
 
+    /** Returns whether the log has a protocol version of this node, which shows that it has run. The first version is not recorded. */
+    public boolean hasRecordedProtocol(NodeId id) {
+        return protocol(id) > Protocol.FIRST;
+    }
+
     /** Returns the highest version of the {@link Protocol} that a node is known to support. */
     public int protocol(NodeId id) {
         return protocols.getOrDefault(id, Protocol.FIRST);
