@@ -20,6 +20,7 @@ final class DistantNodes {
     private final Neighbours neighbours;
     private final NodePresence presence;
     private final QuorumReturn quorumReturn;
+    private final OwnSideReturn ownSide;
     private final Map<NodeId, Decision> decisionsSeen = new HashMap<>();
 
     /** Identifies a failure decision: each outage has its own beginning. */
@@ -30,6 +31,7 @@ final class DistantNodes {
         this.neighbours = neighbours;
         this.presence = presence;
         this.quorumReturn = quorumReturn;
+        this.ownSide = new OwnSideReturn(context, quorumReturn);
     }
 
     /** Takes over the failure decisions. Call only while this node has caught up with the log. */
@@ -37,10 +39,11 @@ final class DistantNodes {
         boolean isRejoining = quorumReturn.isRejoining();
         // The new leader is about to record the losses that neighbours have passed on during the election.
         boolean keepsLosses = quorumReturn.isRepairing();
+        ownSide.update();
         decisionsSeen.keySet().retainAll(context.liveness.nodes());
         for (Peer peer : context.liveness.peers()) {
             context.state.nodeCondition(peer.id()).ifPresent(condition -> {
-                if (isRejoining && peer.state() != NodeState.UNKNOWN) {
+                if ((isRejoining && peer.state() != NodeState.UNKNOWN) || ownSide.isAwaited(peer.id())) {
                     return;
                 }
                 var decision = new Decision(condition.state(), condition.awaySinceMillis());

@@ -35,6 +35,7 @@ final class FailureConfirmation {
     private static final long EXPIRY_NANOS = LeaderReports.REPEAT_NANOS * 5 / 2;
 
     private final MachineContext context;
+    private final ReturnedObservers returnedObservers;
 
     /** The observations by observed node and observer. */
     private final Map<NodeId, Map<NodeId, Received>> observations = new TreeMap<>();
@@ -52,9 +53,13 @@ final class FailureConfirmation {
 
     FailureConfirmation(MachineContext context) {
         this.context = context;
+        this.returnedObservers = new ReturnedObservers(context);
     }
 
-    /** Replaces the observations of a node. Returns whether it has any, or had any. */
+    /**
+     * Replaces the observations of a node. Returns whether it has any, or had any. A loss that follows a reported suspicion is new, even if its
+     * observer has {@linkplain ReturnedObservers just returned}.
+     */
     boolean reported(NodeId observer, List<Observation> reported) {
         Map<NodeId, Received> withdrawn = new HashMap<>();
         observations.forEach((node, byObserver) -> Optional.ofNullable(byObserver.get(observer))
@@ -63,8 +68,10 @@ final class FailureConfirmation {
         withdrawn.keySet().forEach(node -> observationsOf(node).remove(observer));
         long now = context.now.nanos();
         for (Observation each : reported) {
-            if (context.liveness.peer(each.node()).isPresent()) {
-                Received before = withdrawn.get(each.node());
+            Received before = withdrawn.get(each.node());
+            boolean followsSuspicion = before != null && !before.isOnline();
+            if (context.liveness.peer(each.node()).isPresent()
+                    && (followsSuspicion || !returnedObservers.mayBeFromOutage(observer, each))) {
                 long since = before != null && before.isOnline() == (each.state() == NodeState.ONLINE)
                         ? before.sinceNanos()
                         : now;
@@ -81,6 +88,7 @@ final class FailureConfirmation {
      * that have left and become offline if they do not return.
      */
     Set<NodeId> nodesToExamine() {
+        returnedObservers.update();
         if (!context.isLeader()) {
             observations.clear();
             return Set.of();

@@ -49,6 +49,11 @@ public final class NodeConditions {
     public record NodeCondition(
             NodeState state, String reason, long sinceMillis, long awaySinceMillis, boolean isReported) {
 
+        /** Returns whether the node is offline, but its process may be running. */
+        public boolean isUnreachable() {
+            return state == NodeState.OFFLINE && !reason.equals(PROCESS_ENDED);
+        }
+
         NodeCondition since(long millis) {
             return new NodeCondition(state, reason, millis, awaySinceMillis, isReported);
         }

@@ -96,6 +96,9 @@ final class LocalCluster {
 
     private boolean awaitsViews;
 
+    /** How long the handshake of a new connection takes at most. Needs {@link #keepsOrder}. */
+    Duration maxHandshake = Duration.ZERO;
+
     private final Map<Link, Long> lastArrival = new HashMap<>();
     private final PriorityQueue<QueuedInput> queue = new PriorityQueue<>();
     private final PriorityQueue<TimedAction> actions = new PriorityQueue<>();
@@ -388,6 +391,9 @@ final class LocalCluster {
     }
 
     void heal() {
+        if (!maxHandshake.isZero()) {
+            connections.keySet().removeAll(cuts);
+        }
         cuts.clear();
         updateViews();
     }
@@ -604,8 +610,7 @@ final class LocalCluster {
         if (lost || target == null || !target.isUp() || !connected(from.id, to)) {
             return;
         }
-        connections.put(new Link(from.id, to), nanos);
-        connections.put(new Link(to, from.id), nanos);
+        useConnection(from.id, to);
         Message copy = MessageCodec.decode(MessageCodec.encode(EarlierVersions.asSentBy(from, message)));
         long delay = 200_000L + random.nextInt(300_000);
         if (slowPercent > 0 || keepsOrder) {
@@ -623,6 +628,17 @@ final class LocalCluster {
                 ++lastNumber,
                 to,
                 new Input.Received(from.id, from.clusterId.orElse(NO_CLUSTER), from.starts.last(), 0, copy)));
+    }
+
+    /** The messages of a new connection wait for its handshake. */
+    private void useConnection(NodeId from, NodeId to) {
+        var link = new Link(from, to);
+        boolean needsHandshake = !maxHandshake.isZero() && !connections.containsKey(link);
+        long ready = needsHandshake ? nanos + random.nextLong(maxHandshake.toNanos()) : nanos;
+        for (Link each : List.of(link, new Link(to, from))) {
+            connections.put(each, nanos);
+            lastArrival.merge(each, ready, Math::max);
+        }
     }
 
     /** Delivers an input to a node. */

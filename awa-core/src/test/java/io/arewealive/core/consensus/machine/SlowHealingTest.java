@@ -1,0 +1,88 @@
+package io.arewealive.core.consensus.machine;
+
+import static io.arewealive.status.NodeState.OFFLINE;
+import static io.arewealive.status.NodeState.ONLINE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.arewealive.event.EventStream;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the end of a partition of a large cluster, when many nodes need new connections at once and their handshakes are slow. */
+class SlowHealingTest {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    @ParameterizedTest
+    @CsvSource({"12, 1, 300", "10, 11, 3000", "14, 10, 2000", "24, 4, 1000", "24, 7, 2000", "24, 6, 3000"})
+    void noNodeIsReportedAsLostOnItsOwnSide(int size, long seed, int handshakeMillis) {
+        var cluster = new LargeCluster(size, seed);
+        List<Integer> side = cluster.half(seed);
+        List<Integer> others = cluster.allExcept(side);
+        cluster.partition(side);
+        cluster.local.run(SECOND.multipliedBy(6));
+        cluster.assertShown(side, others, OFFLINE);
+
+        cluster.local.maxHandshake = Duration.ofMillis(handshakeMillis);
+        cluster.local.heal();
+        cluster.await(SECOND.multipliedBy(10), cluster.all(), cluster.all(), ONLINE);
+        cluster.local.run(SECOND.multipliedBy(4));
+
+        assertEquals(List.of(), losses(cluster, side));
+        assertEquals(List.of(), losses(cluster, others));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {16, 24})
+    void nodeThatStaysCutOffIsShownAsOfflineByItsFormerSide(int size) {
+        var cluster = new LargeCluster(size, size);
+        List<Integer> side = cluster.allExcept(cluster.voters()).subList(0, size / 2);
+        List<Integer> staying = side.subList(3, 4);
+        cluster.partition(side);
+        cluster.local.run(SECOND.multipliedBy(6));
+
+        cluster.local.together(() -> {
+            cluster.local.heal();
+            cluster.partition(staying);
+        });
+
+        cluster.await(SECOND.multipliedBy(8), cluster.allExcept(staying), staying, OFFLINE);
+    }
+
+    @Test
+    void nodeThatWasPausedTakesOverTheLossOfAnotherOneSoon() {
+        var cluster = new LargeCluster(12, 1);
+        cluster.local.host(3).frozen = true;
+        cluster.local.host(7).frozen = true;
+        cluster.local.run(SECOND.multipliedBy(4));
+
+        cluster.local.host(3).frozen = false;
+
+        cluster.await(SECOND.multipliedBy(2), List.of(3), List.of(7), OFFLINE);
+    }
+
+    @Test
+    void nodesThatHaveJustReturnedReportNewLoss() {
+        var cluster = new LargeCluster(12, 2);
+        cluster.partition(List.of(2, 4));
+        cluster.local.run(SECOND.multipliedBy(4));
+        cluster.local.heal();
+        cluster.local.run(SECOND.multipliedBy(3));
+
+        cluster.local.host(3).frozen = true;
+
+        cluster.await(SECOND, cluster.allExcept(List.of(3)), List.of(3), OFFLINE);
+    }
+
+    /** Cluster events are left out: they contain what the other side has decided. */
+    private static List<String> losses(LargeCluster cluster, List<Integer> side) {
+        side.forEach(
+                number -> cluster.local.host(number).events.removeIf(event -> event.stream() == EventStream.CLUSTER));
+        return cluster.stateChanges(side, side).stream()
+                .filter(change -> change.contains("is offline"))
+                .toList();
+    }
+}
