@@ -55,6 +55,7 @@ public final class FailureDetector {
     private final Set<NodeId> monitored = new TreeSet<>();
     private final Map<NodeId, Long> allowanceNanos = new HashMap<>();
     private LivenessTiming timing;
+    private long backoffNanos;
     private long extensionNanos;
     private long extendedAtNanos;
 
@@ -112,6 +113,16 @@ public final class FailureDetector {
         } else {
             allowanceNanos.remove(id);
         }
+    }
+
+    /** Sets how much longer than usual all nodes may be silent. */
+    public void setBackoff(long nanos) {
+        backoffNanos = nanos;
+    }
+
+    /** Returns how much longer than usual all nodes may be silent. */
+    public long backoffNanos() {
+        return backoffNanos;
     }
 
     /** Returns whether the silence of a node counts. */
@@ -298,6 +309,7 @@ public final class FailureDetector {
                 + peer.excusedNanos()
                 + timing.suspect().toNanos()
                 + extension
+                + backoffNanos
                 + allowanceNanos.getOrDefault(peer.id(), 0L);
         if (peer.state() == NodeState.SUSPECT) {
             silent += timing.confirm().toNanos();

@@ -171,7 +171,7 @@ final class FailureConfirmation {
     private boolean hadTimeToAnswer(Received report) {
         return report.reason().equals(NodeConditions.PROCESS_ENDED)
                 || context.now.nanos() - report.sinceNanos()
-                        >= context.tuning.liveness().confirm().toNanos() / 2;
+                        >= context.tuning.liveness().confirm().toNanos() / 2 + context.liveness.backoffNanos();
     }
 
     /** Returns whether an observer has heard a node for longer than it would need to notice a failure. */

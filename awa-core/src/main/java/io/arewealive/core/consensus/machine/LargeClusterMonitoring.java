@@ -40,6 +40,7 @@ final class LargeClusterMonitoring {
     private final LeaderReports reports;
     private final ObservationRelay relay;
     private final PullTree pullTree;
+    private final OverloadBackoff backoff;
     private Optional<Basis> basis = Optional.empty();
 
     private long nextUpdateNanos;
@@ -79,6 +80,7 @@ final class LargeClusterMonitoring {
         this.reports = new LeaderReports(context, statusPolling, factsDirectory, routing, quorumReturn);
         this.relay = new ObservationRelay(context, neighbours, distantNodes);
         this.pullTree = new PullTree(context);
+        this.backoff = new OverloadBackoff(context);
         presence.onObservation(transition -> {
             if (isActive) {
                 neighbours.observed(transition);
@@ -151,7 +153,7 @@ final class LargeClusterMonitoring {
         boolean wasActive = isActive;
         isActive = Math.max(context.liveness.nodes().size() + 1, context.view.size()) > Ring.MAX_SMALL_CLUSTER
                 || viewSuspension.wasEverSuspended();
-        if (!isActive && !wasActive) {
+        if (!isActive && !wasActive && context.liveness.backoffNanos() == 0) {
             return;
         }
         boolean hasChanged = isActive != wasActive || !basis.equals(Optional.of(currentBasis()));
@@ -177,6 +179,7 @@ final class LargeClusterMonitoring {
         }
         viewSuspension.update();
         neighbours.updateSize();
+        backoff.update();
         Set<NodeId> examined = confirmation.nodesToExamine();
         neighbours.select(examined);
         relay.setActive(isActive && !hasQuorum); // a neighbour may still count more than six nodes if this one does not

@@ -90,6 +90,7 @@ final class StatusProblems {
         addClusterProblems(found);
         epochs.addProblems(found);
         twoNodeQuorum.problem().ifPresent(found::add);
+        OverloadBackoff.problem(context).ifPresent(found::add);
         nodes.forEach(node -> addNodeProblems(node, found));
         addSettingProblems(found);
         List<Problem> all = inMaintenance(found, nodes);

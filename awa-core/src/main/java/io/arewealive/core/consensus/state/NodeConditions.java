@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -35,6 +36,7 @@ public final class NodeConditions {
     public static final String PROCESS_ENDED = "process ended";
 
     private final Map<NodeId, AlertState> nodes = new TreeMap<>();
+    private final FalseAlarms falseAlarms = new FalseAlarms();
     private long changeCount;
 
     /**
@@ -88,6 +90,11 @@ public final class NodeConditions {
         return changeCount;
     }
 
+    /** Returns the time of the latest of a series of {@link FalseAlarms} that this copy has applied; empty if there has been none. */
+    public OptionalLong latestFalseAlarmMillis() {
+        return falseAlarms.latestMillis();
+    }
+
     public boolean isFlapping(NodeId id) {
         return flapping(id).flapping();
     }
@@ -121,6 +128,8 @@ public final class NodeConditions {
             return List.of();
         }
         changeCount++;
+        before.filter(lost -> lost.isUnreachable() && to == NodeState.ONLINE)
+                .ifPresent(lost -> falseAlarms.returned(subject.id(), lost.awaySinceMillis(), timeMillis));
         boolean wasFlapping = isFlapping(subject.id());
         Flapping flapping = flapping(subject.id());
         boolean counts = from != NodeState.UNKNOWN && (from == NodeState.ONLINE || to == NodeState.ONLINE);

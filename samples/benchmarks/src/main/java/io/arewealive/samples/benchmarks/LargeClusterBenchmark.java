@@ -80,11 +80,29 @@ final class LargeClusterBenchmark {
             report(MeasurementNames.CLUSTER_FORMATION, "ms", List.of(await(Instant.now(), running, running, ONLINE)));
             report(MeasurementNames.CLUSTER_FALSE_ALARMS, "alarms", List.of((double)
                     running.get(0).log().losses()));
+            awaitNormalDetection();
             measureRest();
             measureFaults();
             if (network.isPresent()) {
+                awaitNormalDetection();
                 measurePartition(network.get()); // last, because it may overload the machine for minutes
             }
+        }
+
+        /** Waits until the servers have recovered from an overload of the machine. */
+        private void awaitNormalDetection() throws InterruptedException {
+            Instant end = Instant.now().plus(TIMEOUT);
+            while (running.stream().anyMatch(this::isSlowedDown)) {
+                if (Instant.now().isAfter(end)) {
+                    throw new IllegalStateException("false alarms continued for " + TIMEOUT.toMinutes() + " minutes");
+                }
+                Thread.sleep(POLL_INTERVAL.toMillis());
+            }
+        }
+
+        private boolean isSlowedDown(AwaServerProcess server) {
+            server.log().update();
+            return server.log().isSlowedDown();
         }
 
         private void measureRest() throws IOException, InterruptedException {
@@ -128,6 +146,7 @@ final class LargeClusterBenchmark {
             List<AwaServerProcess> victims = List.copyOf(running.subList(running.size() - count, running.size()));
             List<Double> hangs = new ArrayList<>();
             for (AwaServerProcess victim : victims) {
+                awaitNormalDetection();
                 Instant begin = Instant.now();
                 victim.signal("STOP");
                 hangs.add(await(begin, cluster.serversExcept(victim), List.of(victim), OFFLINE));

@@ -23,6 +23,7 @@ final class ServerLog {
     private long position;
     private String leader = "";
     private int losses;
+    private boolean isSlowedDown;
 
     private record Change(String state, Instant time) {}
 
@@ -51,6 +52,9 @@ final class ServerLog {
             latest.put(state.group(2), new Change(state.group(3), Instant.parse(state.group(1))));
             losses += state.group(3).equals("offline") ? 1 : 0;
         }
+        if (line.contains("failure detection is ")) {
+            isSlowedDown = line.contains("slowed down");
+        }
         Matcher elected = LEADER.matcher(line);
         if (elected.matches()) {
             leader = elected.group(1);
@@ -67,6 +71,11 @@ final class ServerLog {
     /** Returns the name of the last Raft leader. */
     String leader() {
         return leader;
+    }
+
+    /** Returns whether the server has slowed down its failure detection after false alarms. */
+    boolean isSlowedDown() {
+        return isSlowedDown;
     }
 
     /** Returns how often the server has shown a node as offline. */

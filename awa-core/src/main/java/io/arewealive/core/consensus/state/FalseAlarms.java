@@ -1,0 +1,55 @@
+package io.arewealive.core.consensus.state;
+
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.OptionalLong;
+
+/**
+ * Recognizes a series of false alarms in the failure decisions: different nodes keep becoming unreachable and returning. Neither one partition nor
+ * one unstable node is such a series. All times are those of the log. This is not part of the replicated state.
+ */
+final class FalseAlarms {
+    private static final long WINDOW_MILLIS = Duration.ofSeconds(30).toMillis();
+    private static final int MIN_NODES = 3;
+    private static final int MAX_OUTAGES = 64;
+
+    /** The latest short outages, in the order of their ends. */
+    private final Deque<Outage> outages = new ArrayDeque<>();
+
+    private OptionalLong latestMillis = OptionalLong.empty();
+
+    /** @param followsReturn whether it began soon after another node had returned. All outages of a partition begin before the first return */
+    private record Outage(NodeId node, long endMillis, boolean followsReturn) {}
+
+    /** Records that an unreachable node has returned. */
+    void returned(NodeId node, long beginMillis, long endMillis) {
+        if (endMillis - beginMillis > WINDOW_MILLIS) {
+            return;
+        }
+        boolean followsReturn = outages.stream()
+                .anyMatch(other -> !other.node().equals(node) && isSoonAfter(beginMillis, other.endMillis()));
+        if (outages.size() == MAX_OUTAGES) {
+            outages.removeFirst();
+        }
+        outages.addLast(new Outage(node, endMillis, followsReturn));
+        long nodes = outages.stream()
+                .filter(each -> each.followsReturn() && isSoonAfter(endMillis, each.endMillis()))
+                .map(Outage::node)
+                .distinct()
+                .count();
+        if (nodes >= MIN_NODES) {
+            latestMillis = OptionalLong.of(endMillis);
+        }
+    }
+
+    private static boolean isSoonAfter(long millis, long earlierMillis) {
+        return millis >= earlierMillis && millis - earlierMillis <= WINDOW_MILLIS;
+    }
+
+    /** Returns when the latest false alarm of a series ended; empty if there has been no series. */
+    OptionalLong latestMillis() {
+        return latestMillis;
+    }
+}
