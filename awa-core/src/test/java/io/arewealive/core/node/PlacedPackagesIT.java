@@ -70,7 +70,9 @@ class PlacedPackagesIT {
             String definition = "{\"v\":1,\"stop\":\"1s\",\"pace\":\"1s\",\"prefer\":[\"c\"],\"quorumLoss\":\"%s\"}";
             write(a, PackageRecords.DEFINITIONS.key("db"), KvValue.of(definition.formatted("freeze")));
             write(a, PackageRecords.DEFINITIONS.key("web"), KvValue.of(definition.formatted("stop")));
-            awaiting().until(() -> nodes(a).equals(Map.of("db", "c", "web", "c")));
+            for (Awa node : List.of(a, c)) { // c may learn later than a that its reports are committed
+                awaiting().until(() -> nodes(node).equals(Map.of("db", "c", "web", "c")));
+            }
 
             cluster.cuts.cut(c.id());
             awaiting().until(() -> !nodes(a).getOrDefault("web", "c").equals("c"));
