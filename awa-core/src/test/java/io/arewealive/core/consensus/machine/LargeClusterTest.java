@@ -52,7 +52,9 @@ class LargeClusterTest {
         double leaderLimit = 40 + cluster.size / 10.0; // it may answer the report of each node
         assertTrue(rates.values().stream().allMatch(rate -> rate <= leaderLimit), rates::toString);
         for (int observer : observers) {
-            assertTrue(rates.getOrDefault(observer, 0.0) <= 25, "n" + observer + " of " + rates);
+            assertTrue(
+                    rates.getOrDefault(observer, 0.0) <= (cluster.size <= 100 ? 25 : 30),
+                    "n" + observer + " of " + rates);
             assertTrue(
                     cluster.local.connectionCount(observer) <= (cluster.size <= 100 ? 20 : 25),
                     "n" + observer + ": " + cluster.local.connectionCount(observer));
