@@ -153,7 +153,7 @@ final class LargeClusterMonitoring {
         boolean wasActive = isActive;
         isActive = Math.max(context.liveness.nodes().size() + 1, context.view.size()) > Ring.MAX_SMALL_CLUSTER
                 || viewSuspension.wasEverSuspended();
-        if (!isActive && !wasActive && context.liveness.backoffNanos() == 0) {
+        if (!isActive && !wasActive && !OverloadBackoff.isActive(context)) {
             return;
         }
         boolean hasChanged = isActive != wasActive || !basis.equals(Optional.of(currentBasis()));

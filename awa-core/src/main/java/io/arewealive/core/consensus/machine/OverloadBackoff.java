@@ -28,7 +28,6 @@ final class OverloadBackoff {
     private final MachineContext context;
     private OptionalLong seenMillis = OptionalLong.empty();
     private long untilNanos;
-    private boolean isActive;
 
     OverloadBackoff(MachineContext context) {
         this.context = context;
@@ -46,12 +45,11 @@ final class OverloadBackoff {
             untilNanos = context.now.nanos() + PERIOD.toNanos();
         }
         boolean isNeeded = context.now.nanos() - untilNanos < 0;
-        if (isNeeded != isActive) {
-            isActive = isNeeded;
-            context.liveness.setBackoff(isActive ? EXTRA_TIME.toNanos() : 0);
+        if (isNeeded != isActive(context)) {
+            context.liveness.setBackoff(isNeeded ? EXTRA_TIME.toNanos() : 0);
             context.changed();
             context.emit(
-                    isActive
+                    isNeeded
                             ? new Effect.LogLine(Severity.WARNING, MESSAGE + "; " + REMEDY)
                             : new Effect.LogLine(Severity.INFO, "failure detection is at its normal speed again"));
         }
@@ -59,8 +57,13 @@ final class OverloadBackoff {
 
     /** Returns the problem for the status while the extra time applies. */
     static Optional<Problem> problem(MachineContext context) {
-        return context.liveness.backoffNanos() == 0
-                ? Optional.empty()
-                : Optional.of(new Problem(Severity.WARNING, "cluster", MESSAGE, REMEDY));
+        return isActive(context)
+                ? Optional.of(new Problem(Severity.WARNING, "cluster", MESSAGE, REMEDY))
+                : Optional.empty();
+    }
+
+    /** Returns whether the extra time applies. */
+    static boolean isActive(MachineContext context) {
+        return context.liveness.backoffNanos() > 0;
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.consensus.raft.RaftTiming;
 import io.arewealive.core.consensus.step.LivenessTiming;
+import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -146,6 +147,12 @@ final class LargeCluster {
                         .filter(event -> event.type() == EventType.NODE_STATUS && names.contains(event.subject()))
                         .map(event -> "n" + viewer + ": " + event.message()))
                 .toList();
+    }
+
+    /** Returns the state changes that the nodes of a side have reported of each other. Discards their cluster events, which the other side decided. */
+    List<String> localChanges(List<Integer> side) {
+        side.forEach(number -> local.host(number).events.removeIf(event -> event.stream() == EventStream.CLUSTER));
+        return stateChanges(side, side);
     }
 
     /** Runs for ten seconds, and returns how many messages each node has sent per second, by its number. */

@@ -10,7 +10,6 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.LivenessTiming;
-import io.arewealive.event.EventStream;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -435,15 +434,8 @@ class LargeClusterTest {
         cluster.await(Duration.ofSeconds(2), cluster.all(), cluster.all(), ONLINE);
         cluster.local.run(Duration.ofSeconds(3));
 
-        assertEquals(List.of(), localChanges(cluster, side));
-        assertEquals(List.of(), localChanges(cluster, others));
-    }
-
-    /** Cluster events are left out: they contain what the other side has decided. */
-    private static List<String> localChanges(LargeCluster cluster, List<Integer> side) {
-        side.forEach(
-                number -> cluster.local.host(number).events.removeIf(event -> event.stream() == EventStream.CLUSTER));
-        return cluster.stateChanges(side, side);
+        assertEquals(List.of(), cluster.localChanges(side));
+        assertEquals(List.of(), cluster.localChanges(others));
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import static io.arewealive.status.NodeState.OFFLINE;
 import static io.arewealive.status.NodeState.ONLINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.event.EventStream;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -77,11 +76,8 @@ class SlowHealingTest {
         cluster.await(SECOND, cluster.allExcept(List.of(3)), List.of(3), OFFLINE);
     }
 
-    /** Cluster events are left out: they contain what the other side has decided. */
     private static List<String> losses(LargeCluster cluster, List<Integer> side) {
-        side.forEach(
-                number -> cluster.local.host(number).events.removeIf(event -> event.stream() == EventStream.CLUSTER));
-        return cluster.stateChanges(side, side).stream()
+        return cluster.localChanges(side).stream()
                 .filter(change -> change.contains("is offline"))
                 .toList();
     }
