@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
 import io.arewealive.core.consensus.step.MonitoringMessage.Report;
@@ -11,13 +12,16 @@ import java.util.Optional;
 
 /**
  * Sends this node's reports to the leader of a large cluster: at once and then every second while it observes something that differs from the
- * log, and otherwise every ten seconds, with its facts. Called from the node's loop only.
+ * log, and otherwise every ten seconds or more, with its facts. Called from the node's loop only.
  */
 final class LeaderReports {
     /** The interval at which differing observations are repeated. */
     static final long REPEAT_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private static final long FACTS_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long MIN_FACTS_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** The interval grows by one to two times this for each node, so that the leader receives at most ten periodic reports per second. */
+    private static final long INTERVAL_PER_NODE_NANOS = Duration.ofMillis(100).toNanos();
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
@@ -110,7 +114,13 @@ final class LeaderReports {
             return Optional.empty();
         }
         reportedDisk = context.disk;
-        nextNanos = context.now.nanos() + (observations.isEmpty() ? FACTS_INTERVAL_NANOS : REPEAT_NANOS);
+        nextNanos = context.now.nanos() + (observations.isEmpty() ? factsIntervalNanos() : REPEAT_NANOS);
         return Optional.of(new Report(observations, factsDirectory.cursor(), statusPolling.ownFacts()));
+    }
+
+    /** The interval depends on the id, so that nodes that have started together do not keep reporting together. */
+    private long factsIntervalNanos() {
+        long offset = Math.floorMod(RendezvousHash.of(context.self(), context.self()), INTERVAL_PER_NODE_NANOS);
+        return Math.max(MIN_FACTS_INTERVAL_NANOS, context.liveness.nodes().size() * (INTERVAL_PER_NODE_NANOS + offset));
     }
 }

@@ -2,7 +2,6 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
-import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.Membership;
@@ -16,24 +15,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Arranges the observers of a large cluster in tiers, each of which pulls the log from the one above, so that no node serves many others. The
+ * Arranges the observers of a large cluster in {@link Tiers}, each of which pulls the log from the one above, so that no node serves many others. The
  * first tier pulls from the voters other than the leader.
  *
  * <p>The observers are ordered by the time since which the log has them online. A new or unstable node thus serves nobody, and its arrival
  * changes nothing for the others. All nodes derive the same tiers from the log. Called from the node's loop only.
  */
 final class PullTree {
-
-    private static final int FIRST_TIER = 16;
-
-    /** How many observers one of the tier above serves at most on average. */
-    private static final int FAN_OUT = 6;
-
-    /** The number of nodes that an observer tries before it turns to the voters. */
-    private static final int CHOICES = 2;
 
     private static final int MAX_ROUTINE_BYTES = 8_192;
 
@@ -42,8 +35,11 @@ final class PullTree {
 
     private final MachineContext context;
 
-    /** The voters that serve, followed by the tiers of observers; empty if there is no tree. */
-    private List<List<NodeId>> tiers = List.of();
+    /** Empty if there is no tree. */
+    private Optional<Tiers> tiers = Optional.empty();
+
+    /** The nodes from which this one would pull as an observer. */
+    private List<NodeId> assigned = List.of();
 
     /** What the tiers were derived from; empty if there is no tree. */
     private Optional<Basis> basis = Optional.empty();
@@ -75,7 +71,7 @@ final class PullTree {
     /** Arranges the tiers and tells Raft which nodes this one prefers. Call after a change of the failure decisions, the voters or the leader. */
     void update() {
         if (context.isLeader()) {
-            notifyOrphans();
+            tiers.ifPresent(this::notifyOrphans);
         }
         boolean applies = context.isLargeCluster
                 && context.caughtUp
@@ -85,16 +81,14 @@ final class PullTree {
                 .filter(any -> applies);
         if (!current.equals(basis)) {
             basis = current;
-            tiers = current.map(this::arrange).orElse(List.of());
+            Optional<Tiers> arranged = current.map(this::arrange);
+            if (!arranged.equals(tiers)) {
+                tiers = arranged;
+                assigned =
+                        arranged.map(each -> each.upstreamsOf(context.self())).orElse(List.of());
+            }
         }
-        List<NodeId> upstreams = List.of();
-        if (applies && !context.raft.membership().isVoter(context.self())) {
-            int own = IntStream.range(1, tiers.size())
-                    .filter(tier -> tiers.get(tier).contains(context.self()))
-                    .findFirst()
-                    .orElse(tiers.size() - 1);
-            upstreams = choose(context.self(), tiers.get(own - 1));
-        }
+        List<NodeId> upstreams = context.raft.membership().isVoter(context.self()) ? List.of() : assigned;
         if (!upstreams.equals(context.preferredUpstreams)) {
             context.preferredUpstreams = upstreams;
             context.raft(new RaftInput.Preferred(upstreams));
@@ -113,8 +107,7 @@ final class PullTree {
         return previousLeader.filter(any -> isNew).or(() -> leader);
     }
 
-    /** Returns the tiers. The last one is not full, so a new node belongs there. */
-    private List<List<NodeId>> arrange(Basis current) {
+    private Tiers arrange(Basis current) {
         Membership membership = current.membership();
         List<Observer> observers = new ArrayList<>();
         for (Node node : context.state.table().view().nodes()) {
@@ -125,15 +118,10 @@ final class PullTree {
             }
         }
         observers.sort(Comparator.comparingLong(Observer::onlineSinceMillis).thenComparing(Observer::id));
-        List<NodeId> ordered = observers.stream().map(Observer::id).toList();
-        List<List<NodeId>> arranged = new ArrayList<>();
-        arranged.add(membership.voters().stream()
+        List<NodeId> voters = membership.voters().stream()
                 .filter(voter -> canServe(voter) && !current.leader().equals(Optional.of(voter)))
-                .toList());
-        for (int start = 0, size = FIRST_TIER; start <= ordered.size(); start += size, size *= FAN_OUT) {
-            arranged.add(ordered.subList(start, Math.min(ordered.size(), start + size)));
-        }
-        return arranged;
+                .toList();
+        return new Tiers(voters, observers.stream().map(Observer::id).toList());
     }
 
     private boolean canServe(NodeId node) {
@@ -141,28 +129,16 @@ final class PullTree {
     }
 
     /** Notifies the nodes whose upstream node has been lost since the last update. They would learn of it only from that node, or by a timeout. */
-    private void notifyOrphans() {
-        for (int tier = 1; tier < tiers.size(); tier++) {
-            List<NodeId> above = tiers.get(tier - 1);
-            if (!above.stream().allMatch(context::isOnlineInLog)) {
-                tiers.get(tier).stream()
-                        .filter(context::isOnlineInLog)
-                        .forEach(node -> notifyIfOrphaned(node, choose(node, above)));
+    private void notifyOrphans(Tiers former) {
+        Set<NodeId> lost = Stream.concat(former.voters().stream(), former.observers().stream())
+                .filter(node -> !context.isOnlineInLog(node))
+                .collect(Collectors.toSet());
+        former.servedBy(lost).forEach((orphan, upstreams) -> {
+            if (!lost.contains(orphan)) {
+                upstreams.stream()
+                        .filter(lost::contains)
+                        .forEach(upstream -> context.send(orphan, new MonitoringMessage.UpstreamLost(upstream)));
             }
-        }
-    }
-
-    private void notifyIfOrphaned(NodeId node, List<NodeId> upstreams) {
-        upstreams.stream()
-                .takeWhile(upstream -> !context.isOnlineInLog(upstream))
-                .forEach(lost -> context.send(node, new MonitoringMessage.UpstreamLost(lost)));
-    }
-
-    /** Chooses by rendezvous hashing, so that the loss of a node moves only those that it has served. */
-    private static List<NodeId> choose(NodeId observer, List<NodeId> candidates) {
-        return candidates.stream()
-                .sorted(Comparator.comparingLong(node -> RendezvousHash.of(observer, node)))
-                .limit(CHOICES)
-                .toList();
+        });
     }
 }

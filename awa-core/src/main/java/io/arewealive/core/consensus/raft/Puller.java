@@ -192,7 +192,7 @@ final class Puller {
                         askedMode));
         if (!reportedTo.equals(replica.leader) && upstream.isPreferred()) {
             reportedTo = replica.leader; // a new leader is spared the connections of all observers at the same time
-            nextReport = replica.now + replica.random.nextLong(timing.longPositionInterval() / 3);
+            nextReport = replica.now + timing.firstPositionDelay(replica.random);
         }
         if (!reportedTo.equals(replica.leader) || replica.now >= nextReport) {
             reportToLeader();
@@ -203,7 +203,8 @@ final class Puller {
         reportedIndex = replica.durableCommit();
         reportedTo = replica.leader;
         TimingNanos timing = replica.timingNanos;
-        nextReport = replica.now + (upstream.isPreferred() ? timing.longPositionInterval() : timing.positionInterval());
+        nextReport = replica.now
+                + (upstream.isPreferred() ? timing.longPositionInterval(replica.random) : timing.positionInterval());
         replica.leader
                 .filter(node -> !upstream.isCurrent(node))
                 .ifPresent(node -> replica.out.send(node, new RaftMessage.Position(replica.term(), reportedIndex)));

@@ -56,9 +56,19 @@ record TimingNanos(long heartbeat, long electionMin, long electionMax, long jitt
         return pullTimeout() + electionMin;
     }
 
-    /** Returns the same for an observer that pulls from a preferred node. There are many of them. */
+    /** Returns the same, on average, for an observer that pulls from a preferred node. There are many of them. */
     long longPositionInterval() {
-        return 15 * electionMax;
+        return 60 * electionMax;
+    }
+
+    /** Returns a random interval of that length, so that the reports of the observers spread out. */
+    long longPositionInterval(RandomGenerator random) {
+        return between(longPositionInterval() / 2, longPositionInterval() * 3 / 2, random);
+    }
+
+    /** Returns after how long such an observer first reports to a new leader. */
+    long firstPositionDelay(RandomGenerator random) {
+        return between(0, 5 * electionMax, random);
     }
 
     private static long between(long min, long max, RandomGenerator random) {

@@ -28,7 +28,7 @@ class HundredNodesTest {
         assertRestAndFaults(new LargeCluster(300, 1));
     }
 
-    /** Each node keeps the rows and the events of all others, which takes about 9 GiB and up to ten minutes. */
+    /** Each node keeps the rows and the events of all others, which takes over 9 GiB and about twelve minutes. */
     @Tag("long")
     @Test
     void thousandNodesRestCheaplyAndFindAllFailures() {

@@ -43,21 +43,16 @@ class LargeClusterTest {
     }
 
     static void assertObserversAreCheap(LargeCluster cluster) {
+        cluster.local.run(Duration.ofSeconds(10)); // until the neighbours have settled
         Map<Integer, Double> rates = cluster.messagesPerSecond();
 
-        List<Integer> observers = cluster.allExcept(cluster.voters());
-        List<Double> sorted = observers.stream().map(rates::get).sorted().toList();
-        assertTrue(sorted.get(sorted.size() / 2) <= 10, "only nodes that serve others send more: " + rates);
-        double leaderLimit = 40 + cluster.size / 10.0; // it may answer the report of each node
-        assertTrue(rates.values().stream().allMatch(rate -> rate <= leaderLimit), rates::toString);
-        for (int observer : observers) {
-            assertTrue(
-                    rates.getOrDefault(observer, 0.0) <= (cluster.size <= 100 ? 25 : 30),
-                    "n" + observer + " of " + rates);
-            assertTrue(
-                    cluster.local.connectionCount(observer) <= (cluster.size <= 100 ? 20 : 25),
-                    "n" + observer + ": " + cluster.local.connectionCount(observer));
+        for (int observer : cluster.allExcept(cluster.voters())) {
+            double rate = rates.getOrDefault(observer, 0.0);
+            long connections = cluster.local.connectionCount(observer);
+            assertTrue(rate <= 15, "n" + observer + " sends " + rate + " messages per second");
+            assertTrue(connections <= 10, "n" + observer + " has " + connections + " connections");
         }
+        assertTrue(rates.values().stream().allMatch(rate -> rate <= 45), rates::toString);
         for (int voter : cluster.voters()) {
             assertTrue(
                     cluster.local.connectionCount(voter) <= 20,

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** How the log reaches the observers of a large cluster, in virtual time. */
 class PullTreeTest {
 
-    private static final int SIZE = 28;
+    private static final int SIZE = 32;
     private static final Duration AT_ONCE = Duration.ofMillis(20);
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration RENEWAL = Duration.ofMillis(450);
@@ -39,7 +39,7 @@ class PullTreeTest {
                 observers().stream().collect(Collectors.groupingBy(this::upstreamOf, Collectors.counting()));
 
         assertFalse(served.containsKey(local.leader()), served::toString);
-        assertEquals(SIZE - 3 - 16, secondTier().size(), served::toString);
+        assertEquals(SIZE - 3 - Tiers.FIRST_TIER, secondTier().size(), served::toString);
         secondTier().forEach(leaf -> assertTrue(cluster.voters().contains(upstreamOf(upstreamOf(leaf)))));
     }
 
