@@ -144,10 +144,10 @@ final class StatusPolling {
         return round.deadlineNanos() + TIMEOUT_NANOS - now <= 0;
     }
 
-    /** Declares nodes unreachable that did not reply, if the request lasted at least as long as suspicion and confirmation take. */
+    /** Declares nodes unreachable that did not reply, if the request lasted at least as long as their detection currently takes. */
     private void markUnreachable(Round round, Consumer<Transition> transitions) {
         long elapsed = context.now.nanos() - round.beginNanos();
-        if (elapsed >= context.tuning.liveness().detection().toNanos()) {
+        if (elapsed >= context.tuning.liveness().detection().toNanos() + context.liveness.backoffNanos()) {
             round.awaited()
                     .forEach(id -> context.liveness.unanswered(id, context.now).ifPresent(transitions));
         }

@@ -4,11 +4,12 @@ import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Recognizes a series of false alarms in the failure decisions: different nodes keep becoming unreachable and returning. Neither one partition nor
- * one unstable node is such a series. All times are those of the log. This is not part of the replicated state.
+ * Recognizes a series of false alarms in the failure decisions: different nodes keep becoming unreachable and returning. Neither one unstable
+ * node nor one partition is such a series, even if the partition follows another outage. All times are those of the log. This is not part of the replicated state.
  */
 final class FalseAlarms {
     private static final long WINDOW_MILLIS = Duration.ofSeconds(30).toMillis();
@@ -34,12 +35,11 @@ final class FalseAlarms {
             outages.removeFirst();
         }
         outages.addLast(new Outage(node, endMillis, followsReturn));
-        long nodes = outages.stream()
+        List<Outage> recent = outages.stream()
                 .filter(each -> each.followsReturn() && isSoonAfter(endMillis, each.endMillis()))
-                .map(Outage::node)
-                .distinct()
-                .count();
-        if (nodes >= MIN_NODES) {
+                .toList();
+        boolean isAnotherWave = recent.stream().anyMatch(each -> each.endMillis() <= beginMillis);
+        if (isAnotherWave && recent.stream().map(Outage::node).distinct().count() >= MIN_NODES) {
             latestMillis = OptionalLong.of(endMillis);
         }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.step.Input;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,20 @@ class OverloadBackoffTest {
         cluster.await(SECOND.multipliedBy(23), cluster.voters(), List.of(observers.get(7)), OFFLINE);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void statusRequestDoesNotBypassTheSlowerDetection(int timeoutSeconds) {
+        var cluster = new LargeCluster(9, 1);
+        List.of(2, 3, 5, 6).forEach(node -> pause(cluster, node, 2));
+        cluster.local.hosts.values().forEach(host -> host.events.clear());
+        cluster.local.host(9).frozen = true;
+
+        cluster.local.request(8, token -> new Input.QueryStatus(token, SECOND.toNanos() * timeoutSeconds));
+        cluster.local.run(SECOND.multipliedBy(4));
+
+        assertEquals(List.of(), cluster.stateChanges(cluster.all(), List.of(9)));
+    }
+
     @Test
     void detectionIsFastAgainAfterOneMinuteAndForNodeThatReplaysTheSeries() {
         var cluster = new LargeCluster(9, 1);
@@ -59,9 +74,14 @@ class OverloadBackoffTest {
                         .toList());
     }
 
-    @Test
-    void onePartitionIsNoSeries() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onePartitionIsNoSeries(boolean followsHang) {
         var cluster = new LargeCluster(14, 2);
+        if (followsHang) {
+            pause(cluster, 3, 2);
+            cluster.local.hosts.values().forEach(host -> host.events.clear());
+        }
 
         LargeClusterTest.assertPartitionIsShown(cluster, cluster.half(2), SECOND.multipliedBy(3));
 
