@@ -88,13 +88,11 @@ final class Neighbours {
     }
 
     /**
-     * Gives up the losses that this node has observed on its side of a partition. Without a view, nothing tells it that those nodes are back, and
-     * asking would need a connection to each.
+     * Gives up the losses that this node has observed on its side of a partition. Asking whether those nodes are back would need a
+     * connection to each, and the views may take many seconds to merge.
      */
     void rejoined() {
-        if (context.isViewSuspended) {
-            disputed.removeIf(node -> !context.liveness.isOnline(node));
-        }
+        disputed.removeIf(node -> !context.liveness.isOnline(node));
     }
 
     /** Returns whether this node relies on its own observation of a node. */

@@ -51,6 +51,24 @@ class SlowHealingTest {
         cluster.await(SECOND.multipliedBy(8), cluster.allExcept(staying), staying, OFFLINE);
     }
 
+    /** The cut link stands for a connection whose retransmissions have become rare, or for a view that has not merged yet. */
+    @ParameterizedTest
+    @ValueSource(ints = {16, 24})
+    void returningNodeDoesNotWaitForItsOwnContactWithDistantVoters(int size) {
+        var cluster = new LargeCluster(size, size);
+        List<Integer> voters = cluster.voters();
+        cluster.partition(List.of(3, 4));
+        cluster.local.run(SECOND.multipliedBy(6));
+        cluster.assertShown(List.of(3), voters, OFFLINE);
+
+        cluster.local.together(() -> {
+            cluster.local.heal();
+            cluster.local.cut(3, 1 + 2 * size / 3);
+        });
+
+        cluster.await(SECOND.multipliedBy(8), List.of(3), voters, ONLINE);
+    }
+
     @Test
     void nodeThatWasPausedTakesOverTheLossOfAnotherOneSoon() {
         var cluster = new LargeCluster(12, 1);
