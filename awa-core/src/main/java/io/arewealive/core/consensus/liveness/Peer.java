@@ -130,7 +130,6 @@ public record Peer(
 
     /** Returns whether the node has stopped answering, although it is not known to have ended or left. */
     public boolean isSilent() {
-        return state == NodeState.SUSPECT
-                || (state == NodeState.OFFLINE && !reason.equals(NodeConditions.PROCESS_ENDED));
+        return state == NodeState.SUSPECT || NodeConditions.isUnreachable(state, reason);
     }
 }

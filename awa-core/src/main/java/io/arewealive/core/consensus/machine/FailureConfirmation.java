@@ -83,25 +83,29 @@ final class FailureConfirmation {
         return !reported.isEmpty() || !withdrawn.isEmpty();
     }
 
+    /** Removes outdated observations. Call on every node, because it may become the leader. */
+    void update() {
+        returnedObservers.update();
+        observations.keySet().retainAll(context.isLeader() ? context.liveness.nodes() : Set.of());
+        observations.forEach((node, byObserver) ->
+                byObserver.entrySet().removeIf(each -> isOutdated(node, each.getKey(), each.getValue())));
+        observations.values().removeIf(Map::isEmpty);
+    }
+
     /**
-     * Removes outdated observations, and returns the nodes that the leader has to monitor: those with a differing report, new ones, and those
-     * that have left and become offline if they do not return.
+     * Returns the nodes that the leader has to monitor: those with a differing report, new ones, and those that have left and become offline if they
+     * do not return. On other nodes there are none.
      */
     Set<NodeId> nodesToExamine() {
-        returnedObservers.update();
         if (!context.isLeader()) {
-            observations.clear();
             return Set.of();
         }
         Set<NodeId> nodes = new HashSet<>();
-        observations.keySet().retainAll(context.liveness.nodes());
         observations.forEach((node, byObserver) -> {
-            byObserver.entrySet().removeIf(each -> isOutdated(node, each.getKey(), each.getValue()));
             if (byObserver.values().stream().anyMatch(each -> differsFromLog(node, each))) {
                 nodes.add(node);
             }
         });
-        observations.values().removeIf(Map::isEmpty);
         for (NodeId node : context.liveness.nodes()) {
             if (context.state
                     .nodeCondition(node)

@@ -180,6 +180,7 @@ final class LargeClusterMonitoring {
         viewSuspension.update();
         neighbours.updateSize();
         backoff.update();
+        confirmation.update();
         Set<NodeId> examined = confirmation.nodesToExamine();
         neighbours.select(examined);
         relay.setActive(isActive && !hasQuorum); // a neighbour may still count more than six nodes if this one does not

@@ -42,7 +42,6 @@ final class ReturnedObservers {
     /** Returns whether a loss may date from an outage of its observer. The end of a process is certain. */
     boolean mayBeFromOutage(NodeId observer, Observation observation) {
         return offlineNanos.containsKey(observer)
-                && observation.state() == NodeState.OFFLINE
-                && !observation.reason().equals(NodeConditions.PROCESS_ENDED);
+                && NodeConditions.isUnreachable(observation.state(), observation.reason());
     }
 }

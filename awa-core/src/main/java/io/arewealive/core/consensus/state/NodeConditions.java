@@ -39,6 +39,11 @@ public final class NodeConditions {
     private final FalseAlarms falseAlarms = new FalseAlarms();
     private long changeCount;
 
+    /** Returns whether a node with this state and reason is offline, but its process may be running. */
+    public static boolean isUnreachable(NodeState state, String reason) {
+        return state == NodeState.OFFLINE && !reason.equals(PROCESS_ENDED);
+    }
+
     /**
      * The state of a node according to the leader's latest failure decision.
      *
@@ -53,7 +58,7 @@ public final class NodeConditions {
 
         /** Returns whether the node is offline, but its process may be running. */
         public boolean isUnreachable() {
-            return state == NodeState.OFFLINE && !reason.equals(PROCESS_ENDED);
+            return NodeConditions.isUnreachable(state, reason);
         }
 
         NodeCondition since(long millis) {
