@@ -46,13 +46,17 @@ class LargeClusterTest {
         cluster.local.run(Duration.ofSeconds(10)); // until the neighbours have settled
         Map<Integer, Double> rates = cluster.messagesPerSecond();
 
-        for (int observer : cluster.allExcept(cluster.voters())) {
+        List<Integer> observers = cluster.allExcept(cluster.voters());
+        List<Double> sorted = observers.stream().map(rates::get).sorted().toList();
+        assertTrue(sorted.get(sorted.size() / 2) <= 10, "only nodes that serve others send more: " + rates);
+        for (int observer : observers) {
             double rate = rates.getOrDefault(observer, 0.0);
             long connections = cluster.local.connectionCount(observer);
             assertTrue(rate <= 15, "n" + observer + " sends " + rate + " messages per second");
             assertTrue(connections <= 10, "n" + observer + " has " + connections + " connections");
         }
-        assertTrue(rates.values().stream().allMatch(rate -> rate <= 45), rates::toString);
+        double voterLimit = Math.min(45, 40 + cluster.size / 10.0);
+        assertTrue(rates.values().stream().allMatch(rate -> rate <= voterLimit), rates::toString);
         for (int voter : cluster.voters()) {
             assertTrue(
                     cluster.local.connectionCount(voter) <= 20,
