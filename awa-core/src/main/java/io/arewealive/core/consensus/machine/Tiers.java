@@ -25,7 +25,7 @@ record Tiers(List<NodeId> voters, List<NodeId> observers) {
     private static final int FAN_OUT = 4;
 
     /** How many nodes an observer serves at most. Each one costs it a message per second. */
-    static final int MAX_SERVED = FAN_OUT + 1;
+    private static final int MAX_SERVED = FAN_OUT + 1;
 
     /** A range of the observers, and the nodes that serve it. */
     private record Tier(List<NodeId> above, int start, int size) {
@@ -40,7 +40,8 @@ record Tiers(List<NodeId> voters, List<NodeId> observers) {
 
     /** Returns the node from which an observer pulls, followed by its substitute. An observer that is not listed counts as the last one. */
     List<NodeId> upstreamsOf(NodeId observer) {
-        int index = observers.contains(observer) ? observers.indexOf(observer) : observers.size();
+        int listed = observers.indexOf(observer);
+        int index = listed >= 0 ? listed : observers.size();
         Tier tier = firstTier();
         while (index >= tier.end()) {
             tier = next(tier);

@@ -9,7 +9,8 @@ import java.util.OptionalLong;
 
 /**
  * Recognizes a series of false alarms in the failure decisions: different nodes keep becoming unreachable and returning. Neither one unstable
- * node nor one partition is such a series, even if the partition follows another outage. All times are those of the log. This is not part of the replicated state.
+ * node nor one partition is such a series, even if the partition follows another outage. All times are those of the log. This is not part of
+ * the replicated state.
  */
 final class FalseAlarms {
     private static final long WINDOW_MILLIS = Duration.ofSeconds(30).toMillis();

@@ -5,6 +5,7 @@ import static io.arewealive.status.NodeState.ONLINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +64,7 @@ class SlowHealingTest {
 
         cluster.local.together(() -> {
             cluster.local.heal();
-            cluster.local.cut(3, 1 + 2 * size / 3);
+            cluster.local.cut(3, Collections.max(voters));
         });
 
         cluster.await(SECOND.multipliedBy(8), List.of(3), voters, ONLINE);
