@@ -71,7 +71,7 @@
     <jmh.version>1.37</jmh.version>
 
     <awa.warnings>-Werror</awa.warnings>
-    <awa.errors>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</awa.errors>
+    <awa.errors>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</awa.errors>
     <!-- Error Prone looks at tests with -Plong: that takes as long as compiling all of them. -->
     <awa.errors.of-tests>-Xlint:-processing</awa.errors.of-tests>
 

@@ -1,5 +1,7 @@
 package io.arewealive.node;
 
+import java.util.Locale;
+
 /**
  * The hash of a change list up to one version: the first 128 bits of SHA-256 over the hash before it and the encoded change. Two
  * nodes with the same version and the same hash have applied the same changes in the same order.
@@ -27,6 +29,6 @@ public record ChangeHash(long high, long low) {
     /** 32 lower-case hex digits. */
     @Override
     public String toString() {
-        return String.format("%016x%016x", high, low);
+        return String.format(Locale.ROOT, "%016x%016x", high, low);
     }
 }

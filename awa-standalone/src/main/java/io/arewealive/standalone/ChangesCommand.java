@@ -12,6 +12,7 @@ import io.arewealive.standalone.text.RecordJson;
 import io.arewealive.text.Printable;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -118,6 +119,7 @@ final class ChangesCommand extends ServerCommand {
 
     private static String line(NodeChange change) {
         return Printable.of(String.format(
+                Locale.ROOT,
                 "%d %s %-6s %s %s by %s, command %s",
                 change.version(),
                 change.time().truncatedTo(ChronoUnit.MILLIS),

@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -62,6 +63,6 @@ final class SecretFiles {
         for (char c : PosixFilePermissions.toString(mode).toCharArray()) {
             bits = bits << 1 | (c == '-' ? 0 : 1);
         }
-        return String.format("%04o", bits);
+        return String.format(Locale.ROOT, "%04o", bits);
     }
 }

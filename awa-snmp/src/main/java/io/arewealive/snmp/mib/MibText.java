@@ -157,7 +157,7 @@ public final class MibText {
         line("    MAX-ACCESS   %s".formatted(access));
         line("    STATUS       current");
         description(description);
-        line("    ::= { %s %d }".formatted(parent, number));
+        line("    ::= { " + parent + " " + number + " }");
     }
 
     private void table(Table<?> table) {
@@ -201,7 +201,7 @@ public final class MibText {
         line("    }");
         line("    STATUS       current");
         description(notice.description());
-        line("    ::= { awaNotifications %d }".formatted(notice.number()));
+        line("    ::= { awaNotifications " + notice.number() + " }");
     }
 
     private void conformance() {
@@ -250,7 +250,7 @@ public final class MibText {
         line("    }");
         line("    STATUS       current");
         description(description);
-        line("    ::= { awaGroups %d }".formatted(number));
+        line("    ::= { awaGroups " + number + " }");
         return name;
     }
 

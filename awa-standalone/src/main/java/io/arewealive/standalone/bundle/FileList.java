@@ -7,6 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +37,7 @@ public final class FileList {
         try {
             var about = Files.readAttributes(file, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             return String.format(
+                    Locale.ROOT,
                     "%s%s %-8s %12d %s %s",
                     about.isDirectory() ? "d" : "-",
                     PosixFilePermissions.toString(about.permissions()),

@@ -1,5 +1,6 @@
 package io.arewealive.core.base.thread;
 
+import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +66,8 @@ public final class AsyncLogger {
     /** Escapes line breaks and terminal control characters, so that text from other processes cannot forge log records. */
     static String onOneLine(String text) {
         return CONTROLS.matcher(text)
-                .replaceAll(
-                        found -> String.format("\\\\u%04x", (int) found.group().charAt(0)));
+                .replaceAll(found -> String.format(
+                        Locale.ROOT, "\\\\u%04x", (int) found.group().charAt(0)));
     }
 
     /** Formats the text immediately, because the values may change before it is written. */

@@ -1,5 +1,7 @@
 package io.arewealive.core.monitoring.command;
 
+import java.util.Locale;
+
 /**
  * Converts JSON as people type it to strict JSON. Texts may have single quotes, names and simple words may have none, lists may end with a
  * comma, and comments begin with {@code #}. This is what Perl's JSON module accepts as "relaxed" with single quotes and bare keys. Other
@@ -52,7 +54,7 @@ final class RelaxedJson {
             } else if (now == '"') {
                 strict.append("\\\"");
             } else if (now < ' ') {
-                strict.append(String.format("\\u%04x", (int) now));
+                strict.append(String.format(Locale.ROOT, "\\u%04x", (int) now));
             } else {
                 strict.append(now);
             }

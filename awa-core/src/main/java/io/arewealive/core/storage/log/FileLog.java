@@ -58,6 +58,7 @@ public final class FileLog implements AutoCloseable {
      * @throws IOException if the directory cannot be read or written
      */
     public static FileLog open(Disk disk, LogOptions options, LongSupplier nanos) throws IOException {
+        LocalizedNames.migrate(disk);
         LogRecovery recovery = LogRecovery.of(disk);
         Segments segments = new Segments(disk, options, nanos, recovery.segments(), recovery.end());
         FileLog log = new FileLog(disk, segments, recovery);

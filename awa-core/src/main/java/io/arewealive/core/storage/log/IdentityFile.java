@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -74,7 +75,8 @@ record IdentityFile(Identity identity, boolean hasLog) {
         }
         text.append("cluster.name = " + identity.clusterName() + "\n")
                 .append("incarnation = " + Incarnation.count(identity.incarnation()) + "\n");
-        Incarnation.mark(identity.incarnation()).ifPresent(mark -> text.append("mark = %08x\n".formatted(mark)));
+        Incarnation.mark(identity.incarnation())
+                .ifPresent(mark -> text.append(String.format(Locale.ROOT, "mark = %08x\n", mark)));
         List<Long> starts = identity.starts().numbers();
         if (starts.size() > 1) {
             text.append(BEFORE + " = ")
@@ -87,7 +89,7 @@ record IdentityFile(Identity identity, boolean hasLog) {
 
     private static String check(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return "%08x".formatted(SegmentBlock.checksum(0, 0, bytes, 0, bytes.length));
+        return String.format(Locale.ROOT, "%08x", SegmentBlock.checksum(0, 0, bytes, 0, bytes.length));
     }
 
     private static Epoch epoch(Map<String, String> values) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ record LogRecovery(
     }
 
     static String segmentName(long number) {
-        return SEGMENT + "%010d".formatted(number);
+        return SEGMENT + String.format(Locale.ROOT, "%010d", number);
     }
 
     static LogRecovery of(Disk disk) throws IOException {

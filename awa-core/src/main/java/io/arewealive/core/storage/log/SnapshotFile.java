@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.raft.SnapshotMeta;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * A snapshot on disk: a header of 4096 bytes, then the data in pieces of 64 KiB, each after its CRC-32C, so that parts can be read and
@@ -34,7 +35,7 @@ record SnapshotFile(String name, SnapshotMeta meta, long dataBytes) {
     private static final int PIECE_BYTES = 64 << 10;
 
     static String nameOf(long index) {
-        return PREFIX + "%020d".formatted(index);
+        return PREFIX + String.format(Locale.ROOT, "%020d", index);
     }
 
     /** Writes a snapshot. Contents and name are durable when this returns. */

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 /**
  * The data directory of a stopped node that is to continue without a quorum (forced recovery).
  *
- * <p>Reading changes nothing. The recovery writes a new log next to the current one and then makes the identity refer to it atomically.
+ * <p>Reading changes no content. The recovery writes a new log next to the current one and then makes the identity refer to it atomically.
  * Before that the node is unchanged; afterwards the former log still exists unchanged, but is no longer used.
  */
 public final class SurvivorDirectory implements AutoCloseable {
@@ -52,6 +52,7 @@ public final class SurvivorDirectory implements AutoCloseable {
             Path log = DataDirectory.logDirectory(directory, file.identity().epoch());
             RealDisk logDisk = new RealDisk(log);
             try {
+                LocalizedNames.migrate(logDisk);
                 return new SurvivorDirectory(
                         directory, lock, disk, file, LogRecovery.of(logDisk).recovered());
             } finally {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -61,12 +62,12 @@ final class ServiceMonitoringBenchmark {
         var text = new StringBuilder("awa.heartbeat.interval=1s\n");
         for (int i = 0; i < SERVICES; i++) {
             int port = (i < UNRESPONSIVE ? unresponsive : responsive).getLocalPort();
-            text.append("""
+            text.append(String.format(Locale.ROOT, """
                     awa.services.s%d.probe=tcp
                     awa.services.s%d.port=%d
                     awa.services.s%d.send=s%d
                     awa.services.s%d.expect=well
-                    """.formatted(i, i, port, i, i, i));
+                    """, i, i, port, i, i, i));
         }
         return text.toString();
     }

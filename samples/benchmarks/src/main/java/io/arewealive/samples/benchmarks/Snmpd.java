@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 /** The agent of Net-SNMP, in a process of its own. It runs without the modules that Debian disables, and has a table of the given size. */
 final class Snmpd implements AutoCloseable {
@@ -19,12 +20,14 @@ final class Snmpd implements AutoCloseable {
         Path directory = context.createDirectory("snmpd");
         Path config = directory.resolve("snmpd.conf");
         Files.writeString(
-                config, """
+                config,
+                String.format(
+                        Locale.ROOT, """
                 rocommunity %1$s 127.0.0.1
                 createUser %1$s SHA-256 %2$s AES %3$s
                 rouser %1$s priv
                 extend rows /usr/bin/seq -f node-%%.0f %4$d
-                """.formatted(SnmpClient.NAME, SnmpClient.AUTH_PASSWORD, SnmpClient.PRIV_PASSWORD, rows));
+                """, SnmpClient.NAME, SnmpClient.AUTH_PASSWORD, SnmpClient.PRIV_PASSWORD, rows));
         process = RecordedProcess.start(
                 "snmpd",
                 directory,

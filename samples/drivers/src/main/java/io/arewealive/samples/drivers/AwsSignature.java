@@ -1,5 +1,7 @@
 package io.arewealive.samples.drivers;
 
+import java.util.Locale;
+
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -25,7 +27,7 @@ record AwsSignature(String region, String service, String id, String secret) {
 
     private static final String SIGNED_HEADERS = "content-type;host;x-amz-date";
     private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     static String time(Instant now) {
         return TIME.format(now);

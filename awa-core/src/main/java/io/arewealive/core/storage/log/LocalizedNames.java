@@ -1,0 +1,31 @@
+package io.arewealive.core.storage.log;
+
+import java.io.IOException;
+import java.util.List;
+
+/** Migrates the files of a log that an earlier build has numbered with the digits of its locale, such as Arabic or Devanagari. */
+final class LocalizedNames {
+
+    private LocalizedNames() {}
+
+    /** Renames such files. After a crash, the next call renames the remaining ones. */
+    static void migrate(Disk disk) throws IOException {
+        List<String> files = disk.list();
+        for (String file : files) {
+            String ascii = withAsciiDigits(file);
+            boolean isOfLog = file.startsWith(LogRecovery.SEGMENT) || file.startsWith(SnapshotFile.PREFIX);
+            if (isOfLog && !files.contains(ascii)) {
+                disk.rename(file, ascii);
+                disk.forceDirectory();
+            }
+        }
+    }
+
+    private static String withAsciiDigits(String name) {
+        var ascii = new StringBuilder();
+        name.codePoints()
+                .map(each -> Character.isDigit(each) ? '0' + Character.digit(each, 10) : each)
+                .forEach(ascii::appendCodePoint);
+        return ascii.toString();
+    }
+}
