@@ -152,13 +152,13 @@ class QuietIT {
     @Test
     @Order(7)
     void logsRestartOnceAndWithoutAlert() throws Exception {
-        int before = LogLines.alerts(box(1)).size();
+        List<String> before = LogLines.alerts(box(1));
         assertEquals(0, box(2).stop());
         LogLines.assertOneLinePerEvent(box(2));
         box(2).start().awaitServing();
         awaitState(box(1), "db-2", "online");
 
-        assertEquals(before, LogLines.alerts(box(1)).size());
+        assertEquals(before, LogLines.alerts(box(1)));
         for (Box box : cluster.boxes()) {
             LogLines.assertOneLinePerEvent(box);
         }

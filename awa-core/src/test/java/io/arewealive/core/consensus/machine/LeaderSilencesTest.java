@@ -43,6 +43,14 @@ class LeaderSilencesTest {
     }
 
     @Test
+    void countsFromOwnContactIfAllOthersAreEarlier() {
+        silences.reported(id(2), new LeaderSilence(TERM, 900));
+        silences.reported(id(3), new LeaderSilence(TERM, 800));
+
+        assertEquals(400, silences.lastKeepAliveNanos());
+    }
+
+    @Test
     void ignoresTheSameTermOfAnEarlierEpoch() {
         silences.reported(id(2), new LeaderSilence(TERM, 600));
         context.epoch = context.epoch.next(new UUID(1, 1));
