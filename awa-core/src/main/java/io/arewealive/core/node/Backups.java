@@ -3,6 +3,7 @@ package io.arewealive.core.node;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.step.CapturedState;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.runtime.NoReply;
 import io.arewealive.core.runtime.PendingCalls;
 import io.arewealive.core.storage.log.BackupFile;
 import io.arewealive.kv.Reading;
@@ -40,18 +41,15 @@ final class Backups {
             return new BackupOutcome.NotNow(
                     "another client is fetching a backup from this node; try again in a moment");
         }
-        Optional<Reading<?>> reading = calls.ask(
-                        Reading.class, timeout, token -> new Input.Capture(token, timeout.toNanos()))
-                .answer()
-                .map(answer -> (Reading<?>) answer);
-        if (reading.isEmpty()) {
-            return new BackupOutcome.NotNow(
-                    "this node is closed, has failed (see its status), or is overloaded; try again");
+        Object reading = calls.ask(
+                Object.class, timeout, token -> new Input.Capture(token, timeout.toNanos()), noReply -> noReply);
+        if (reading instanceof NoReply noReply) {
+            return new BackupOutcome.NotNow(noReply.message());
         }
-        if (reading.get() instanceof Reading.NoQuorum<?> none) {
+        if (reading instanceof Reading.NoQuorum<?> none) {
             return new BackupOutcome.NoQuorum(none.message());
         }
-        if (reading.get() instanceof Reading.Found<?> found && found.value() instanceof CapturedState captured) {
+        if (reading instanceof Reading.Found<?> found && found.value() instanceof CapturedState captured) {
             return store(captured);
         }
         return new BackupOutcome.NotNow("no leader answered in time; try again in a moment");

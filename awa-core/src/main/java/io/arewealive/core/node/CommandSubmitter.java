@@ -5,6 +5,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.runtime.NoReply;
 import io.arewealive.core.runtime.PendingCalls;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -41,18 +42,17 @@ record CommandSubmitter(PendingCalls calls, Messages messages, String author) {
      */
     Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
-        PendingCalls.Reply<Outcome> reply = calls.ask(
-                Outcome.class, timeout, token -> new Input.Submit(token, id, author, command, timeout.toNanos()));
-        return reply.answer()
-                .map(messages::in)
-                .orElseGet(
-                        () -> reply.accepted()
-                                ? new Outcome.Unknown(
-                                        id,
-                                        "the outcome was not known in time; query it later by the command's id " + id)
-                                : new Outcome.NoLeader(
-                                        id,
-                                        "this node is closed, has failed (see its status), or is overloaded; nothing was written, try again"));
+        return messages.in(calls.ask(
+                Outcome.class,
+                timeout,
+                token -> new Input.Submit(token, id, author, command, timeout.toNanos()),
+                noReply -> outcomeOf(id, noReply)));
+    }
+
+    private static Outcome outcomeOf(CommandId id, NoReply noReply) {
+        return noReply.mayHaveEffect()
+                ? new Outcome.Unknown(id, noReply.reason() + "; query the outcome later by the command's id " + id)
+                : new Outcome.NoLeader(id, "nothing was written, because " + noReply.message());
     }
 
     /**

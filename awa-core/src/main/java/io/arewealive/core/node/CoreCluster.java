@@ -56,8 +56,7 @@ class CoreCluster implements Cluster {
             throw new IllegalArgumentException("timeout " + timeout.toMillis() + "ms must lie between 1ms and 1m");
         }
         return commands.calls()
-                .ask(ClusterStatus.class, timeout, token -> new Input.QueryStatus(token, timeout.toNanos()))
-                .answer()
+                .tryAsk(ClusterStatus.class, timeout, token -> new Input.QueryStatus(token, timeout.toNanos()))
                 .map(sources.statusAssembler()::assemble)
                 .orElseGet(this::status);
     }

@@ -98,10 +98,7 @@ final class CoreKeyValue implements KeyValue {
     private <T> Reading<T> linear(Duration timeout, LongFunction<Input> question) {
         CommandSubmitter.requireTimeout(timeout);
         return (Reading<T>) commands.calls()
-                .ask(Reading.class, timeout, question)
-                .answer()
-                .orElseGet(() -> new Reading.NoLeader<>(
-                        "this node is closed, has failed (see its status), or is overloaded; try again"));
+                .ask(Reading.class, timeout, question, noReply -> new Reading.NoLeader<>(noReply.message()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.runtime.NoReply;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.log.BackupOutcome;
 import io.arewealive.log.Log;
@@ -92,10 +93,15 @@ final class CoreLog implements Log {
     public SnapshotOutcome snapshot(Duration timeout) {
         CommandSubmitter.requireTimeout(timeout);
         return commands.calls()
-                .ask(SnapshotOutcome.class, timeout, Input.TakeSnapshot::new)
-                .answer()
-                .orElseGet(() -> new SnapshotOutcome(
-                        sources.disk().get().snapshotIndex(),
-                        "it was not written within " + timeout.toMillis() + " ms; it may still be written later"));
+                .ask(
+                        SnapshotOutcome.class,
+                        timeout,
+                        Input.TakeSnapshot::new,
+                        noReply -> new SnapshotOutcome(
+                                sources.disk().get().snapshotIndex(),
+                                noReply == NoReply.TIMEOUT
+                                        ? "it was not written within " + timeout.toMillis()
+                                                + " ms; it may still be written later"
+                                        : noReply.message()));
     }
 }

@@ -110,8 +110,10 @@ final class CoreNodeTable implements NodeTable {
     @Override
     public Outcome fateOf(CommandId commandId) {
         return commands.calls()
-                .ask(Outcome.class, QUERY_TIMEOUT, token -> new Input.QueryOutcome(token, commandId))
-                .answer()
-                .orElseGet(() -> new Outcome.Unknown(commandId, "this node does not respond; ask another node"));
+                .ask(
+                        Outcome.class,
+                        QUERY_TIMEOUT,
+                        token -> new Input.QueryOutcome(token, commandId),
+                        noReply -> new Outcome.Unknown(commandId, noReply.message()));
     }
 }

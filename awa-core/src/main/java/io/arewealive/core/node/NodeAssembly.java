@@ -259,7 +259,7 @@ final class NodeAssembly {
         var managementInterfaces = closeSequence.add(new ManagementInterfaces(statusAssembler, threads));
         closeSequence.add(channel);
         closeSequence.add(calls::close);
-        closeSequence.add(() -> calls.ask(
+        closeSequence.add(() -> calls.tryAsk(
                 Effect.LeaveDone.class, LEAVE_TIMEOUT, token -> new Input.Leave(token, LEAVE_TIMEOUT.toNanos())));
 
         writer.start();
@@ -410,8 +410,8 @@ final class NodeAssembly {
      */
     private void loopFailed(Throwable failure, SnapshotHolder snapshots, Channel channel) {
         lifecycle.failed();
+        calls.close(); // before the mailbox, whose rejections count as overload
         mailbox.close();
-        calls.close();
         snapshots.publish(FallbackStatus.failed(snapshots.latest(), failure));
         channel.close();
     }

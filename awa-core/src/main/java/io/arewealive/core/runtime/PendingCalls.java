@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /** Matches replies of the node loop with the callers that wait for them, each for a limited time. Thread-safe. */
@@ -31,37 +32,37 @@ public final class PendingCalls {
     }
 
     /**
-     * The outcome of a request to the loop.
-     *
-     * @param accepted whether the mailbox accepted the request
-     * @param answer empty if the request was not accepted, the node stopped, or the loop did not reply in time
-     */
-    public record Reply<T>(boolean accepted, Optional<T> answer) {}
-
-    /**
      * Sends a request to the loop and waits for the reply.
      *
      * @param question creates the input from the token that identifies its reply
      * @param timeout the maximum time that the loop needs; this method waits slightly longer
+     * @param otherwise creates the result if there is no reply
      */
-    public <T> Reply<T> ask(Class<T> answer, Duration timeout, LongFunction<Input> question) {
+    public <T> T ask(Class<T> answer, Duration timeout, LongFunction<Input> question, Function<NoReply, T> otherwise) {
         long token = lastToken.incrementAndGet();
         var future = new CompletableFuture<Object>();
         pending.put(token, future);
         try {
             if (closed || !mailbox.offer(question.apply(token))) {
-                return new Reply<>(false, Optional.empty());
+                return otherwise.apply(closed ? NoReply.CLOSED : NoReply.OVERLOADED);
             }
-            Object value = future.get(timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
-            return new Reply<>(true, Optional.of(answer.cast(value)));
-        } catch (CancellationException | ExecutionException | TimeoutException e) {
-            return new Reply<>(true, Optional.empty());
+            return answer.cast(future.get(timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
+        } catch (CancellationException | ExecutionException e) {
+            return otherwise.apply(NoReply.CLOSED_WHILE_WAITING);
+        } catch (TimeoutException e) {
+            return otherwise.apply(NoReply.TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Reply<>(true, Optional.empty());
+            return otherwise.apply(NoReply.INTERRUPTED);
         } finally {
             pending.remove(token);
         }
+    }
+
+    /** Sends a request to the loop and waits for the reply; empty if there is none, for whatever reason. */
+    public <T> Optional<T> tryAsk(Class<T> answer, Duration timeout, LongFunction<Input> question) {
+        Object reply = ask(Object.class, timeout, question, noReply -> noReply);
+        return reply instanceof NoReply ? Optional.empty() : Optional.of(answer.cast(reply));
     }
 
     /**

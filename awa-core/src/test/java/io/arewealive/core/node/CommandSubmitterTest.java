@@ -1,0 +1,86 @@
+package io.arewealive.core.node;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.runtime.Mailbox;
+import io.arewealive.core.runtime.PendingCalls;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+
+/** The outcomes of commands that the node loop does not answer. No loop reads the mailbox in these tests. */
+class CommandSubmitterTest {
+
+    private static final CommandId ID = new CommandId(new UUID(1, 1));
+    private static final String QUERY_LATER = "; query the outcome later by the command's id " + ID;
+
+    private final Mailbox mailbox = new Mailbox();
+    private final PendingCalls calls = new PendingCalls(mailbox);
+
+    @Test
+    void reportsThatClosedNodeHasWrittenNothing() {
+        calls.close();
+
+        assertEquals(
+                new Outcome.NoLeader(
+                        ID,
+                        "nothing was written, because this node is closed or has failed (see its status); use another node"),
+                submit());
+    }
+
+    @Test
+    void reportsThatOverloadedNodeHasWrittenNothing() {
+        for (int i = 0; i < Mailbox.CAPACITY; i++) {
+            assertTrue(mailbox.offer(new Input.TakeSnapshot(i)));
+        }
+
+        assertEquals(
+                new Outcome.NoLeader(ID, "nothing was written, because this node is overloaded; try again"), submit());
+    }
+
+    @Test
+    void reportsUnknownOutcomeIfNodeIsClosedDuringTheCall() throws Exception {
+        var call = new FutureTask<>(this::submit);
+        var caller = new Thread(call);
+        caller.start();
+        await().atMost(Duration.ofMinutes(1)).until(() -> caller.getState() == Thread.State.TIMED_WAITING);
+
+        calls.close();
+
+        assertEquals(
+                new Outcome.Unknown(ID, "this node was closed or has failed during the call" + QUERY_LATER),
+                call.get());
+    }
+
+    @Test
+    void reportsUnknownOutcomeIfCallerIsInterrupted() {
+        Thread.currentThread().interrupt();
+
+        Outcome outcome = submit();
+
+        assertTrue(Thread.interrupted());
+        assertEquals(new Outcome.Unknown(ID, "the calling thread was interrupted" + QUERY_LATER), outcome);
+    }
+
+    @Test
+    void reportsUnknownOutcomeIfLoopDoesNotRespond() {
+        assertEquals(
+                new Outcome.Unknown(ID, "this node did not respond in time" + QUERY_LATER),
+                submit(CommandSubmitter.MIN_TIMEOUT));
+    }
+
+    private Outcome submit() {
+        return submit(Duration.ofMinutes(1));
+    }
+
+    private Outcome submit(Duration timeout) {
+        return new CommandSubmitter(calls, Messages.UNCHANGED).submit(ID, new Command.Noop(), timeout);
+    }
+}
