@@ -66,8 +66,8 @@ record CommandSubmitter(PendingCalls calls, Messages messages, String author) {
         calls.ask(
                 Outcome.class,
                 token -> new Input.Submit(token, id, author, command, timeout.toNanos()),
-                outcome -> then.accept(
-                        outcome.orElseGet(() -> new Outcome.Unknown(id, "this node is closed or overloaded"))));
+                outcome -> then.accept(outcome.map(messages::in)
+                        .orElseGet(() -> new Outcome.Unknown(id, "this node is closed or overloaded"))));
     }
 
     static void requireTimeout(Duration timeout) {

@@ -334,7 +334,8 @@ final class MachineContext {
     }
 
     /**
-     * Returns why a feature cannot be used yet: a node in the table does not support it. Empty if all nodes do.
+     * Returns why a feature cannot be used yet: a node in the table is known not to support it. A node whose version is unknown does not
+     * count, because one that crashes while it joins would block the feature for ever.
      *
      * @param version the {@link Protocol} version that introduced the feature
      */
@@ -342,7 +343,7 @@ final class MachineContext {
         return version == Protocol.FIRST
                 ? Optional.empty()
                 : state.table().view().nodes().stream()
-                        .filter(node -> state.nodeCondition(node.id()).isPresent() && protocol(node.id()) < version)
+                        .filter(node -> isKnownToLack(node.id(), version))
                         .findFirst()
                         .map(node -> node.name()
                                 + " runs an older version of AWA, which does not support this yet; upgrade"

@@ -26,6 +26,8 @@ import io.arewealive.core.consensus.step.MessageCodec;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
@@ -37,12 +39,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of different versions in one cluster. */
 class ProtocolTest {
 
     private static final NodeId NODE = new NodeId(new UUID(0, 1));
+
+    /** A write that the first version does not support, like those of leaderships and locks. */
+    private static final KvWrite NEWER_WRITE = new KvWrite.All(List.of(new KvWrite.Set("a", KvValue.of("1"), 0)));
 
     private long index;
 
@@ -68,6 +76,51 @@ class ProtocolTest {
 
             var refused = assertInstanceOf(Outcome.Refused.class, outcome);
             assertTrue(refused.message().startsWith("n1 runs an older version of AWA"), refused::message);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 9})
+    void acceptsNewerCommandsWhileNodesJoin(int size) {
+        var cluster = new LocalCluster(size);
+        for (int number = 1; number <= size; number++) {
+            cluster.start(number, number == 1);
+            for (int round = 0; round < 20; round++) {
+                cluster.run(Duration.ofMillis(5));
+                for (int writer = 1; writer <= number; writer++) {
+                    cluster.write(writer, cluster.newCommandId(writer), NEWER_WRITE, Duration.ofSeconds(5));
+                }
+            }
+        }
+        cluster.run(Duration.ofSeconds(10));
+
+        List<Object> answers = IntStream.rangeClosed(1, size)
+                .boxed()
+                .flatMap(number -> cluster.host(number).answers.values().stream())
+                .toList();
+        assertEquals(
+                Optional.empty(),
+                answers.stream().filter(Outcome.Refused.class::isInstance).findFirst());
+        assertTrue(answers.stream().anyMatch(Outcome.Done.class::isInstance));
+    }
+
+    @Test
+    void acceptsNewerCommandsAfterNodeHasCrashedDuringItsAdmission() {
+        var cluster = new LocalCluster(1);
+        for (int i = 1; i <= 3; i++) {
+            cluster.start(i, i == 1);
+        }
+        cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
+        cluster.start(4, false);
+        cluster.runUntil(
+                Duration.ofSeconds(10),
+                "the row of n4",
+                () -> cluster.host(1).snapshot().table().find("n4").isPresent());
+        cluster.kill(4);
+        cluster.run(Duration.ofSeconds(30));
+
+        for (int number = 1; number <= 3; number++) {
+            assertEquals("done", cluster.writeAndWait(number, NEWER_WRITE).explain());
         }
     }
 
