@@ -153,4 +153,9 @@ public interface Failover {
     default LockAttempt awaitLock(String name, Duration atMost, Duration timeout) throws InterruptedException {
         return Polling.until(() -> attemptLock(name, atMost), LockAttempt.Acquired.class::isInstance, timeout);
     }
+
+    /** Returns whether this is a valid name for a leadership, job, lock or driver. */
+    static boolean isName(String name) {
+        return FailoverNames.VALID.matcher(name).matches();
+    }
 }

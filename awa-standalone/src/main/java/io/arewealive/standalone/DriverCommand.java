@@ -3,10 +3,10 @@ package io.arewealive.standalone;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.hook.ScriptDriver;
 import io.arewealive.core.failover.hook.ScriptDriver.Script;
-import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramRunner;
 import io.arewealive.core.settings.ExecSettings;
+import io.arewealive.failover.Failover;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.jmx.RemoteDriver;
 import io.arewealive.jmx.RemoteServer;
@@ -81,7 +81,7 @@ final class DriverCommand extends AskingCommand implements Callable<Integer> {
         if (serverOptions().isSelectedByAddress()) {
             throw usageError("a driver runs on the machine of its server; use --data DIR instead of --at");
         }
-        if (!LeadershipController.isName(leadership)) {
+        if (!Failover.isName(leadership)) {
             throw usageError("\"" + leadership + "\" is not a valid leadership name; list all leaderships with: awa"
                     + " leadership list");
         }

@@ -9,8 +9,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 /**
  * Provides ShedLock with the locks of the AWA cluster that the service belongs to. Thread-safe.
  *
- * <p>Names follow the rules of {@link Failover}. A {@code lockAtMostFor} below 1 s counts as 1 s; more than 24 h causes an
- * {@link IllegalArgumentException}. Without a quorum no lock is granted, and a warning is logged.
+ * <p>A name that {@link Failover#isName} rejects is shortened and gets a hash. A {@code lockAtMostFor} below 1 s counts as 1 s; more than
+ * 24 h causes an {@link IllegalArgumentException}. Without a quorum no lock is granted, and a warning is logged.
  *
  * @param failover the result of {@code awa.failover()}
  */
@@ -18,7 +18,7 @@ public record AwaLockProvider(Failover failover) implements ExtensibleLockProvid
 
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        return failover.tryLock(configuration.getName(), AwaLock.leaseTime(configuration))
+        return failover.tryLock(LockNames.of(configuration.getName()), AwaLock.leaseTime(configuration))
                 .map(lock -> new AwaLock(lock, configuration));
     }
 }

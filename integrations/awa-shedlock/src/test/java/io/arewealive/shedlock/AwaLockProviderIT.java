@@ -1,6 +1,7 @@
 package io.arewealive.shedlock;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import io.arewealive.failover.ClusterLock;
 import io.arewealive.proof.Ports;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -79,6 +81,40 @@ class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
         assertLocked("extended");
         extended.unlock();
         assertUnlocked("extended");
+    }
+
+    @Test
+    void keepsApartNamesThatAreNotValidInAwa() {
+        List<String> names = List.of(
+                "Reports:nightly export",
+                "Reports:nightly/export",
+                "Reports_nightly_export",
+                "-a",
+                "..",
+                "報告",
+                "帳票",
+                "x".repeat(64) + "1",
+                "x".repeat(64) + "2");
+
+        List<SimpleLock> locks =
+                names.stream().flatMap(name -> tryLock(name).stream()).toList();
+
+        assertEquals(names.size(), locks.size());
+        names.forEach(name -> assertEquals(Optional.empty(), tryLock(name), name));
+        locks.forEach(SimpleLock::unlock);
+    }
+
+    /** Instances of different releases must agree on the name. */
+    @Test
+    void derivesFixedNameFromInvalidOne() {
+        SimpleLock lock = tryLock("Reports:nightly export").orElseThrow();
+
+        assertLocked("Reports_nightly_export.3901fe77-ce1c-325f-a4af-365ba32092ba");
+        lock.unlock();
+    }
+
+    private Optional<SimpleLock> tryLock(String name) {
+        return getLockProvider().lock(new LockConfiguration(Instant.now(), name, Duration.ofMinutes(5), Duration.ZERO));
     }
 
     private static boolean isFree(String name) {

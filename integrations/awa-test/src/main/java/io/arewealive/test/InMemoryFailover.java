@@ -112,7 +112,7 @@ final class InMemoryFailover implements Failover {
     }
 
     private static void requireName(String name) {
-        if (!Objects.requireNonNull(name, "name").matches("(?!-|\\.{1,2}$)[A-Za-z0-9._-]{1,64}")) {
+        if (!Failover.isName(Objects.requireNonNull(name, "name"))) {
             throw new IllegalArgumentException("\"" + name + "\" is not a valid name: use 1 to 64 letters, digits,"
                     + " '.', '_' and '-', not beginning with '-', and not '.' or '..'");
         }

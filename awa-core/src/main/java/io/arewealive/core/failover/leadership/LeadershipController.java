@@ -46,7 +46,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Runs leader election for this node: reads the replicated records, evaluates the rules and executes their decisions on one thread. The
@@ -55,7 +54,6 @@ import java.util.regex.Pattern;
 public final class LeadershipController implements Failover, AutoCloseable {
 
     private static final AsyncLogger LOG = AsyncLogger.of(LeadershipController.class);
-    private static final Pattern NAME = Pattern.compile("(?!-|\\.{1,2}$)[A-Za-z0-9._-]{1,64}");
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
     private static final Duration UNLIMITED = Duration.ofDays(365);
@@ -326,11 +324,6 @@ public final class LeadershipController implements Failover, AutoCloseable {
         return conflicts;
     }
 
-    /** Returns whether this is a valid name for a leadership, job, lock or driver. */
-    public static boolean isName(String name) {
-        return NAME.matcher(name).matches();
-    }
-
     @Override
     public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
         Objects.requireNonNull(task, "task");
@@ -368,7 +361,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     }
 
     private static void requireName(String name) {
-        if (!isName(Objects.requireNonNull(name, "name"))) {
+        if (!Failover.isName(Objects.requireNonNull(name, "name"))) {
             throw new IllegalArgumentException(
                     "\"" + name
                             + "\" is not a valid name: use 1 to 64 letters, digits, '.', '_' and '-', not beginning with '-', and not '.' or '..'");

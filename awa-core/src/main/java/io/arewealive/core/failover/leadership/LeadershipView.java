@@ -7,6 +7,7 @@ import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.core.failover.rules.ScheduledRun;
 import io.arewealive.core.failover.rules.Succession;
 import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.failover.Failover;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.node.NodeId;
@@ -47,7 +48,7 @@ public record LeadershipView(
         return new LeadershipView(
                 states.leaderships(),
                 states.leaderships().entrySet().stream()
-                        .filter(each -> LeadershipController.isName(each.getKey()) && isCurrent(each.getValue()))
+                        .filter(each -> Failover.isName(each.getKey()) && isCurrent(each.getValue()))
                         .map(each -> status(each.getKey(), each.getValue(), quorum))
                         .toList(),
                 states.runs().entrySet().stream()

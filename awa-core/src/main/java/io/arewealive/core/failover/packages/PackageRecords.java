@@ -1,11 +1,11 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.values.IpPrefix;
-import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.records.RecordBuilder;
 import io.arewealive.core.records.RecordFields;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
+import io.arewealive.failover.Failover;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Instant;
 import java.util.List;
@@ -120,7 +120,7 @@ public final class PackageRecords {
      */
     static List<String> names(RecordSnapshot records) {
         return records.all(DEFINITIONS).keySet().stream()
-                .filter(name -> LeadershipController.isName(PackageController.LEADERSHIP + name))
+                .filter(name -> Failover.isName(PackageController.LEADERSHIP + name))
                 .toList();
     }
 

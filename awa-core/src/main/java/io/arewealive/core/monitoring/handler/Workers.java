@@ -3,6 +3,7 @@ package io.arewealive.core.monitoring.handler;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.event.Events;
+import io.arewealive.failover.Failover;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.heartbeat.Worker;
@@ -32,7 +33,7 @@ public final class Workers {
 
     /** Adds a worker, which joins the election until the returned registration is closed. */
     public Registration add(String name, Worker worker) {
-        if (!LeadershipController.isName(LEADERSHIP_PREFIX + name)) {
+        if (!Failover.isName(LEADERSHIP_PREFIX + name)) {
             throw new IllegalArgumentException(
                     "\"" + name + "\" is not a valid name: use 1 to 57 letters, digits, '.', '_' and '-'");
         }

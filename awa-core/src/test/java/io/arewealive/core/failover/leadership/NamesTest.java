@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.failover.Failover;
 import io.arewealive.node.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,12 +16,12 @@ class NamesTest {
     @ParameterizedTest
     @MethodSource("io.arewealive.core.process.Hostile#texts")
     void rejectsNamesThatShellsOrProgramsInterpret(String text) {
-        assertFalse(LeadershipController.isName(text));
+        assertFalse(Failover.isName(text));
         assertThrows(IllegalArgumentException.class, () -> Node.requireName(text));
     }
 
     @Test
     void acceptsCommonName() {
-        assertTrue(LeadershipController.isName("nightly-report_2.1"));
+        assertTrue(Failover.isName("nightly-report_2.1"));
     }
 }
