@@ -53,7 +53,7 @@ public final class StartException extends RuntimeException {
         PORT_IN_USE(76),
         /** The keys do not match those of the cluster, or the node is not authorized. Exit code 77. */
         NOT_ALLOWED(77),
-        /** The modules on the class path are incompatible, or one is missing. Exit code 78. */
+        /** A module, a file or a setting that the start needs is missing or unusable. Exit code 78. */
         INCOMPLETE(78);
 
         private final int exitCode;

@@ -352,11 +352,19 @@ final class NodeAssembly {
                     "node={} listens on {}, where other hosts cannot reach it; to allow that, set {}",
                     name,
                     Node.address(config.network().bind(), channel.port()),
-                    discovery.isPresent()
-                            ? "awa.security.keystore or awa.discovery.keys=database"
-                            : "awa.bind and awa.security.keystore");
+                    settingsForOtherHosts(discovery.isPresent()));
         }
         return awa;
+    }
+
+    /** Returns what keeps a node on loopback. An embedded node with keys listens there only if {@code awa.bind} says so. */
+    private String settingsForOtherHosts(boolean hasDiscovery) {
+        if (keys.isPresent()) {
+            return "awa.bind to another address";
+        }
+        return hasDiscovery
+                ? "awa.security.keystore or awa.discovery.keys=database"
+                : "awa.bind and awa.security.keystore";
     }
 
     /** A first node opens its database at once, because it waits for an existing cluster anyway. */

@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,11 +84,7 @@ final class KeyFile {
                             + "; change its owner to the user of the server with chown",
                     e);
         } catch (IOException | GeneralSecurityException e) {
-            throw new InitException(
-                    Reason.BAD_INPUT,
-                    file + " cannot be opened (" + reason(e)
-                            + "); copy cluster.p12 and cluster.password from the same server",
-                    e);
+            throw new InitException(Reason.BAD_INPUT, file + " cannot be opened " + explain(e, password), e);
         }
     }
 
@@ -113,10 +110,13 @@ final class KeyFile {
         }
     }
 
-    private static String reason(Exception failure) {
-        return failure.getCause() instanceof java.security.UnrecoverableKeyException
-                ? "the password does not fit"
-                : failure.toString();
+    private static String explain(Exception failure, String password) {
+        String copy = "copy cluster.p12 and cluster.password from the same server";
+        if (!(failure.getCause() instanceof UnrecoverableKeyException)) {
+            return "(" + failure + "); " + copy;
+        }
+        return (password.isEmpty() ? "(no password is set)" : "(the password does not fit)")
+                + "; check awa.security.keystore-password, or " + copy;
     }
 
     String password() {

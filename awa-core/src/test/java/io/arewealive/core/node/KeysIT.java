@@ -129,6 +129,17 @@ class KeysIT {
     }
 
     @Test
+    void doesNotRecommendKeysToNodeThatHasThem() throws Exception {
+        TestKeys keys = TestKeys.make(home.resolve("keys-on-loopback"));
+        try (var cluster = cluster(keys.directory());
+                var lines = new LogLines("to allow that, set awa.bind to another address")) {
+            cluster.startAll(17_990, "a");
+
+            awaiting().until(() -> lines.count() == 1);
+        }
+    }
+
+    @Test
     void replacesConnectionsWithRemovedKeysUnnoticed() throws Exception {
         TestKeys keys = TestKeys.make(home.resolve("keys-taken-out"));
         SSLContext old = keys.context();

@@ -2,7 +2,6 @@ package io.arewealive.spring;
 
 import io.arewealive.Awa;
 import io.arewealive.status.ClusterStatus;
-import io.arewealive.status.Problem;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,7 +28,10 @@ record NodeHealth(String status, Map<String, Object> details) {
         details.put("online", cluster.summary().online());
         details.put("leaders", leaders);
         details.put(
-                "problems", cluster.problems().stream().map(Problem::message).toList());
+                "problems",
+                cluster.problems().stream()
+                        .map(problem -> problem.subject() + ": " + problem.message())
+                        .toList());
         if (refusal.isPresent()) {
             details.put("refusal", refusal.get());
             return new NodeHealth("DOWN", details);

@@ -12,12 +12,17 @@ import io.arewealive.config.Setting;
 import io.arewealive.proof.Ports;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.hsqldb.jdbc.JDBCDataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -105,6 +110,30 @@ class AutoConfigurationIT {
         assertTrue(text.contains(expected), text);
     }
 
+    @ParameterizedTest
+    @CsvSource({"wrong, the password does not fit", "'', no password is set"})
+    void explainsUnusableKeystore(String password, String reason, @TempDir Path directory) throws Exception {
+        Path file = Files.createTempFile(directory, "cluster", ".p12"); // private, as key files must be
+        var keystore = KeyStore.getInstance("PKCS12");
+        keystore.load(null, null);
+        try (OutputStream out = Files.newOutputStream(file)) {
+            keystore.store(out, "correct".toCharArray());
+        }
+        var failure = assertThrows(
+                RuntimeException.class,
+                () -> applications.start(
+                        List.of(),
+                        "awa.first=true",
+                        "awa.security.keystore=" + file,
+                        "awa.security.keystore-password=" + password));
+
+        FailureAnalysis analysis = new AwaFailureAnalyzer().analyze(failure);
+        assertTrue(
+                analysis.getDescription().contains("(" + reason + "); check awa.security.keystore-password"),
+                analysis::getDescription);
+        assertEquals("Resolve this problem, and start the application again.", analysis.getAction());
+    }
+
     @Test
     void reportsQuorumAndRefusalAsHealthAndMetrics() {
         int port = Ports.free();
@@ -112,6 +141,13 @@ class AutoConfigurationIT {
         var registry = new SimpleMeterRegistry();
         member.getBean(MeterBinder.class).bindTo(registry);
         assertEquals("UNKNOWN", health(member));
+        awaiting()
+                .until(
+                        () -> member.getBean(HealthIndicator.class)
+                                .health()
+                                .getDetails()
+                                .toString(),
+                        details -> details.contains("problems=[web-1: this node"));
         assertEquals(0, registry.get("awa.quorum").gauge().value());
 
         var first = applications.start(List.of(), "awa.first=true", "awa.node.port=" + port);

@@ -47,6 +47,15 @@ final class Epochs {
 
     /** Switches to a new epoch and discards all state of the previous one. The other parts of the machine must be reset as well. */
     void begin(Epoch next) {
+        if (context.raft.lastIndex() > 0) {
+            reportLogSetAside(next);
+        }
+        context.beginEpoch(next);
+        conflictingNodes.clear();
+        context.emit(new Effect.NewEpoch(next));
+    }
+
+    private void reportLogSetAside(Epoch next) {
         String former = Long.toString(context.epoch.number());
         context.localEvents.add(
                 EventType.DEGRADED,
@@ -55,9 +64,6 @@ final class Epochs {
                 "epoch " + next.number() + " of the cluster began without this node: its log of epoch " + former
                         + " is set aside, and all data is fetched again",
                 Map.of("epoch", Long.toString(next.number()), "former", former));
-        context.beginEpoch(next);
-        conflictingNodes.clear();
-        context.emit(new Effect.NewEpoch(next));
     }
 
     /** Switches to an epoch that this node has started itself. The other parts of the machine must be reset as well. */

@@ -46,7 +46,7 @@ final class Quorum {
     String explain() {
         Set<NodeId> voters = context.raft.membership().voters();
         if (voters.isEmpty()) {
-            return "this node has not joined a cluster yet; nothing was written, try again when it has";
+            return "no quorum: this node has not joined a cluster yet; nothing was written, try again when it has";
         }
         if (isReachable()) {
             return "no leader: " + reachable(voters).size() + " of " + voters.size()

@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.database;
 
+import io.arewealive.show.FailureText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -18,7 +19,7 @@ public interface TableQuery<T> {
     /**
      * Runs the query, and creates its table first if it is missing.
      *
-     * @throws SQLException if the query fails; if the table can neither be read nor created, with the reason why it cannot be created
+     * @throws SQLException if the query fails; if the table can neither be read nor created, with both reasons
      */
     default T runOrCreate(Connection connection, String createTable) throws SQLException {
         try {
@@ -39,11 +40,26 @@ public interface TableQuery<T> {
             try {
                 return run(); // another node created it at the same time
             } catch (SQLException stillMissing) {
-                e.addSuppressed(stillMissing);
-                throw e;
+                throw neitherReadNorCreated(stillMissing, e);
             }
         }
         return run();
+    }
+
+    /** Databases report a missing table and missing rights with the same class of SQL states, so the remedy names both. */
+    private static SQLException neitherReadNorCreated(SQLException reading, SQLException creating) {
+        var failure = new SQLException(
+                "it can neither be read (" + firstLine(reading) + ") nor created (" + firstLine(creating)
+                        + "); create it with the documented SQL, and grant the database user access to it",
+                creating.getSQLState(),
+                creating.getErrorCode(),
+                creating);
+        failure.addSuppressed(reading);
+        return failure;
+    }
+
+    private static String firstLine(SQLException failure) {
+        return FailureText.of(failure).lines().findFirst().orElse("");
     }
 
     private static void rollBack(Connection connection, SQLException reason) {

@@ -70,6 +70,26 @@ class EpochTest {
     }
 
     @Test
+    void onlyNodesThatHadALogWarnOfItsLoss() {
+        startThree();
+        killAll();
+        cluster.recover(3);
+        cluster.boot(cluster.host(3));
+        cluster.boot(cluster.host(1));
+        cluster.start(4, false);
+
+        cluster.settle(Duration.ofSeconds(10), 1, 3, 4);
+
+        assertTrue(hasWarnedOfLostLog(1));
+        assertFalse(hasWarnedOfLostLog(4));
+    }
+
+    private boolean hasWarnedOfLostLog(int number) {
+        return cluster.host(number).events.stream()
+                .anyMatch(event -> event.message().contains("is set aside"));
+    }
+
+    @Test
     void formerQuorumStopsWhenItLearnsOfNewEpoch() throws IOException {
         startThree();
         killAll();

@@ -102,7 +102,11 @@ abstract class DiscoveryTableContract {
         String[] sql = page.split("```sql", -1)[1].split(";\\s*```", -1)[0].split(";", -1);
         execute("DROP TABLE IF EXISTS awa_discovery", createUser());
         var table = new DiscoveryTable(database("app"), cluster);
-        assertThrows(SQLException.class, table::list);
+        String refusal = assertThrows(SQLException.class, table::list).getMessage();
+        assertTrue(
+                refusal.matches(
+                        "(?i)it can neither be read \\(.*awa_discovery.*\\) nor created \\(.+\\); create it .*"),
+                refusal);
 
         execute(sql);
 
