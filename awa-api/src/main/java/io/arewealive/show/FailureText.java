@@ -17,6 +17,11 @@ public final class FailureText {
         return text.substring(0, Math.min(text.length(), maxLength));
     }
 
+    /** Returns the first line of the same text. Parsers and databases add positions and hints in further lines. */
+    public static String firstLine(Throwable failure) {
+        return of(failure).lines().findFirst().orElse("");
+    }
+
     /** Returns a message that begins with the cause of a failure, such as {@code no quorum}. One that does already is returned unchanged. */
     public static String withCause(String cause, String consequence, String message) {
         return message.startsWith(cause) ? message : cause + consequence + ": " + message;

@@ -1,6 +1,7 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.show.FailureText;
 import jakarta.json.Json;
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
@@ -80,11 +81,11 @@ final class ClusterInfo {
         } catch (JsonParsingException e) {
             String place = FILE + ":" + e.getLocation().getLineNumber() + ":"
                     + e.getLocation().getColumnNumber();
-            return wrong(place, "is not JSON: " + firstLine(String.valueOf(e.getMessage())));
+            return wrong(place, "is not JSON: " + FailureText.firstLine(e));
         } catch (CharacterCodingException e) {
             return wrong(FILE, "is not in UTF-8; save it in UTF-8");
         } catch (JsonException | IOException e) {
-            return wrong(FILE, "cannot be read: " + firstLine(String.valueOf(e.getMessage())));
+            return wrong(FILE, "cannot be read: " + FailureText.firstLine(e));
         } catch (RuntimeException | StackOverflowError e) {
             return wrong(FILE, "cannot be read: its objects are nested too deeply");
         }
@@ -165,9 +166,5 @@ final class ClusterInfo {
     private <T> Optional<T> wrong(String origin, String message) {
         problems.error("file", origin, message);
         return Optional.empty();
-    }
-
-    private static String firstLine(String message) {
-        return message.lines().findFirst().orElse("");
     }
 }

@@ -34,7 +34,6 @@ final class AwaFailureAnalyzer implements FailureAnalyzer {
             case IN_USE -> "Give each instance on this host its own awa.node.name and data directory.";
             case DATA_NOT_WRITABLE -> "Set awa.data to a directory that the application may write.";
             case NOT_ALLOWED -> "Check awa.security.keystore and awa.security.keystore-password.";
-
             default -> "Resolve this problem, and start the application again.";
         };
     }

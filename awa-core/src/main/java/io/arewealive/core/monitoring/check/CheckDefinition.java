@@ -7,6 +7,7 @@ import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.node.Node;
 import io.arewealive.part.PartSettings;
+import io.arewealive.show.FailureText;
 import io.arewealive.text.Printable;
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
@@ -137,7 +138,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
                 | StackOverflowError e) { // the parser has no exception of its own for excessive nesting
             throw new IllegalArgumentException(
                     "the checks are not a JSON object: "
-                            + String.valueOf(e.getMessage()).lines().findFirst().orElse("")
+                            + FailureText.firstLine(e)
                             + "; expected, for example: {\"NAME\": {\"type\": \"file_exists\", \"path\": \"/etc/hosts\"}}",
                     e);
         }

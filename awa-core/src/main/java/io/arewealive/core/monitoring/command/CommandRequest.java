@@ -3,6 +3,7 @@ package io.arewealive.core.monitoring.command;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.monitoring.action.ActionOptions;
 import io.arewealive.core.monitoring.operation.TargetSelection;
+import io.arewealive.show.FailureText;
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
@@ -44,7 +45,7 @@ record CommandRequest(JsonObject whole, JsonObject command) {
             }
             return new CommandRequest(whole, said);
         } catch (JsonException e) {
-            String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            String why = FailureText.firstLine(e);
             throw CommandException.notUnderstood("this is not a JSON object: " + why + EXAMPLE);
         } catch (StackOverflowError e) {
             throw CommandException.notUnderstood("the objects are nested too deeply" + EXAMPLE);

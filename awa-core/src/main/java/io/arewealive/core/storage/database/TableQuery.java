@@ -49,17 +49,14 @@ public interface TableQuery<T> {
     /** Databases report a missing table and missing rights with the same class of SQL states, so the remedy names both. */
     private static SQLException neitherReadNorCreated(SQLException reading, SQLException creating) {
         var failure = new SQLException(
-                "it can neither be read (" + firstLine(reading) + ") nor created (" + firstLine(creating)
+                "it can neither be read (" + FailureText.firstLine(reading) + ") nor created ("
+                        + FailureText.firstLine(creating)
                         + "); create it with the documented SQL, and grant the database user access to it",
                 creating.getSQLState(),
                 creating.getErrorCode(),
                 creating);
         failure.addSuppressed(reading);
         return failure;
-    }
-
-    private static String firstLine(SQLException failure) {
-        return FailureText.of(failure).lines().findFirst().orElse("");
     }
 
     private static void rollBack(Connection connection, SQLException reason) {

@@ -50,7 +50,8 @@ public final class FileLog implements AutoCloseable {
     }
 
     /**
-     * Opens the log: reads the directory and completes what a crash interrupted. Closing the log closes the disk.
+     * Opens the log: reads the directory and completes what a crash interrupted. Closing the log closes the disk. Files with
+     * {@link LocalizedNames} are renamed first, even if the log is then refused.
      *
      * @param nanos a clock that measures the duration of syncs
      * @throws DamagedException if the files do not contain what was written; nothing was changed

@@ -14,7 +14,7 @@ final class LocalizedNames {
         for (String file : files) {
             String ascii = withAsciiDigits(file);
             boolean isOfLog = file.startsWith(LogRecovery.SEGMENT) || file.startsWith(SnapshotFile.PREFIX);
-            if (isOfLog && !files.contains(ascii)) {
+            if (isOfLog && !files.contains(ascii)) { // skips correct names, and never replaces a file
                 disk.rename(file, ascii);
                 disk.forceDirectory();
             }

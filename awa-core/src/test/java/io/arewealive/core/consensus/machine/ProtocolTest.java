@@ -56,11 +56,7 @@ class ProtocolTest {
 
     @Test
     void refusesCommandThatAnOlderNodeDoesNotSupport() {
-        var cluster = new LocalCluster(3);
-        for (int i = 1; i <= 3; i++) {
-            cluster.start(i, i == 1);
-        }
-        cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
+        LocalCluster cluster = startThree(3);
 
         for (int node = 1; node <= 3; node++) {
             Outcome outcome = cluster.await(
@@ -106,11 +102,7 @@ class ProtocolTest {
 
     @Test
     void acceptsNewerCommandsAfterNodeHasCrashedDuringItsAdmission() {
-        var cluster = new LocalCluster(1);
-        for (int i = 1; i <= 3; i++) {
-            cluster.start(i, i == 1);
-        }
-        cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
+        LocalCluster cluster = startThree(1);
         cluster.start(4, false);
         cluster.runUntil(
                 Duration.ofSeconds(10),
@@ -177,6 +169,15 @@ class ProtocolTest {
         var newer = new WireWriter().raw(MessageCodec.encode(plain).array()).text("something new");
 
         assertEquals(plain, MessageCodec.decode(newer.toBytes()));
+    }
+
+    private static LocalCluster startThree(long seed) {
+        var cluster = new LocalCluster(seed);
+        for (int i = 1; i <= 3; i++) {
+            cluster.start(i, i == 1);
+        }
+        cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
+        return cluster;
     }
 
     private void apply(ClusterState state, Command command) {

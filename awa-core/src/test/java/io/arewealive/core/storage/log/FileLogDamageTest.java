@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 
 class FileLogDamageTest {
 
-    private static final LogOptions SMALL = new LogOptions(4 << 10, 4 << 10);
+    static final LogOptions SMALL = new LogOptions(4 << 10, 4 << 10);
     private static final String LAST = LogRecovery.segmentName(3);
 
     /** The files of an intact log: three segments, of which the last one is in use, and a snapshot from the middle of the first one. */
-    private static Map<String, byte[]> intactFiles() throws IOException {
+    static SimDisk intactDisk() throws IOException {
         SimDisk disk = new SimDisk(new SplittableRandom(1));
         try (FileLog log = FileLog.open(disk, SMALL, () -> 0)) {
             HardState voted = new HardState(3, Optional.of(LogModel.A));
@@ -38,6 +38,11 @@ class FileLogDamageTest {
             log.saveSnapshot(meta(4, 3), bytes(900));
             assertEquals(3, log.status().segments());
         }
+        return disk;
+    }
+
+    private static Map<String, byte[]> intactFiles() throws IOException {
+        SimDisk disk = intactDisk();
         Map<String, byte[]> files = new TreeMap<>();
         disk.list().forEach(file -> files.put(file, disk.get(file)));
         return files;

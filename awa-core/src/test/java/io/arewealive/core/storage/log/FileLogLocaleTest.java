@@ -1,20 +1,13 @@
 package io.arewealive.core.storage.log;
 
-import static io.arewealive.core.storage.log.FileLogContract.append;
-import static io.arewealive.core.storage.log.FileLogContract.bytes;
-import static io.arewealive.core.storage.log.FileLogContract.entries;
-import static io.arewealive.core.storage.log.FileLogContract.meta;
-import static io.arewealive.core.storage.log.FileLogContract.persist;
+import static io.arewealive.core.storage.log.FileLogDamageTest.SMALL;
+import static io.arewealive.core.storage.log.FileLogDamageTest.intactDisk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.consensus.raft.HardState;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Isolated("changes the default locale")
 class FileLogLocaleTest {
 
-    private static final LogOptions SMALL = new LogOptions(4 << 10, 4 << 10);
     private static final List<String> NAMES =
             List.of("segment-0000000001", "segment-0000000002", "segment-0000000003", "snapshot-00000000000000000004");
 
@@ -33,7 +25,7 @@ class FileLogLocaleTest {
         Locale before = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag(languageTag));
         try {
-            assertEquals(NAMES, diskWithLog().list());
+            assertEquals(NAMES, intactDisk().list());
         } finally {
             Locale.setDefault(Locale.Category.FORMAT, before);
         }
@@ -43,9 +35,9 @@ class FileLogLocaleTest {
     @ParameterizedTest
     @ValueSource(chars = {'\u0660', '\u06f0', '\u0966', '\u0e50'})
     void opensFilesThatWereNamedWithOtherDigits(char zero) throws IOException {
-        RecoveredState expected = recover(diskWithLog());
+        RecoveredState expected = recover(intactDisk());
         for (int renamed = 0; renamed < NAMES.size(); renamed++) {
-            SimDisk disk = diskWithLog();
+            SimDisk disk = intactDisk();
             for (String name : NAMES.subList(renamed, NAMES.size())) {
                 disk.rename(name, withDigitsFrom(zero, name));
             }
@@ -65,18 +57,5 @@ class FileLogLocaleTest {
         try (FileLog log = FileLog.open(disk, SMALL, () -> 0)) {
             return log.recovered();
         }
-    }
-
-    private static SimDisk diskWithLog() throws IOException {
-        var disk = new SimDisk(new SplittableRandom(1));
-        try (FileLog log = FileLog.open(disk, SMALL, () -> 0)) {
-            var voted = new HardState(3, Optional.of(LogModel.A));
-            log.persist(persist(Optional.of(voted), OptionalLong.empty(), entries(1, 1, 3), 0));
-            for (int index = 2; index <= 15; index++) {
-                log.persist(append(entries(index, index, 3)));
-            }
-            log.saveSnapshot(meta(4, 3), bytes(900));
-        }
-        return disk;
     }
 }
