@@ -161,9 +161,9 @@ public sealed interface Outcome {
     }
 
     /**
-     * No leader is known yet; retry after a moment. This attempt wrote nothing.
+     * No leader is known yet, or this node cannot pass the command on, because it is overloaded, closed or has failed. This attempt wrote nothing.
      *
-     * @param message the current state
+     * @param message the cause, and whether to try again or to use another node
      */
     record NoLeader(CommandId commandId, String message) implements Outcome {
         @Override

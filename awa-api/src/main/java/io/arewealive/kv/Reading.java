@@ -45,9 +45,9 @@ public sealed interface Reading<T> {
     record NoQuorum<T>(String message) implements Reading<T> {}
 
     /**
-     * A linearizable read found no leader within the timeout; retry after a moment.
+     * A linearizable read found no leader within the timeout, or this node is overloaded, closed or has failed.
      *
-     * @param message the current state
+     * @param message the cause, and whether to try again or to use another node
      */
     record NoLeader<T>(String message) implements Reading<T> {}
 }

@@ -1,7 +1,11 @@
 package io.arewealive.show;
 
+import java.util.regex.Pattern;
+
 /** Describes exceptions to operators. */
 public final class FailureText {
+
+    private static final Pattern OWN_CAUSE = Pattern.compile("nothing was \\w+, because ");
 
     private FailureText() {}
 
@@ -22,8 +26,13 @@ public final class FailureText {
         return of(failure).lines().findFirst().orElse("");
     }
 
-    /** Returns a message that begins with the cause of a failure, such as {@code no quorum}. One that does already is returned unchanged. */
+    /**
+     * Returns a message that begins with the cause of a failure, such as {@code no quorum}. One that does already is returned unchanged, and so
+     * is one that names another cause, in the form {@code nothing was written, because …}.
+     */
     public static String withCause(String cause, String consequence, String message) {
-        return message.startsWith(cause) ? message : cause + consequence + ": " + message;
+        return message.startsWith(cause) || OWN_CAUSE.matcher(message).lookingAt()
+                ? message
+                : cause + consequence + ": " + message;
     }
 }

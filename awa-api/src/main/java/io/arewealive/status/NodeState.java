@@ -20,6 +20,11 @@ public enum NodeState {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Returns a sentence that says that a node is in this state, such as {@code db-2 is offline} or {@code db-2 has left}. */
+    public String describe(String nodeName) {
+        return nodeName + (this == LEFT ? " has left" : " is " + word());
+    }
+
     /** Returns the value in tables for people: {@code Online Suspect Offline Left Unknown}. */
     public String title() {
         return name().charAt(0) + word().substring(1);

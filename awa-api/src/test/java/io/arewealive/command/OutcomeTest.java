@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.kv.ReadException;
+import io.arewealive.kv.Reading;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +37,18 @@ class OutcomeTest {
         assertEquals("no quorum, nothing was written: 1 of 3", new Outcome.NoQuorum(ID, "1 of 3").explain());
         assertEquals("no quorum: 1 of 3", new Outcome.NoQuorum(ID, "no quorum: 1 of 3").explain());
         assertEquals("no leader: an election", new Outcome.NoLeader(ID, "no leader: an election").explain());
+    }
+
+    @Test
+    void doesNotBlameTheLeaderForFaultOfTheNode() {
+        String written = "nothing was written, because this node is closed; use another node";
+        String read = "nothing was read, because this node is overloaded; try again";
+
+        assertEquals(written, new Outcome.NoLeader(ID, written).explain());
+        assertEquals(
+                read,
+                assertThrows(ReadException.class, new Reading.NoLeader<>(read)::orElseThrow)
+                        .getMessage());
     }
 
     @Test

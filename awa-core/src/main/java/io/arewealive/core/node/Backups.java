@@ -3,7 +3,6 @@ package io.arewealive.core.node;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.step.CapturedState;
 import io.arewealive.core.consensus.step.Input;
-import io.arewealive.core.runtime.NoReply;
 import io.arewealive.core.runtime.PendingCalls;
 import io.arewealive.core.storage.log.BackupFile;
 import io.arewealive.kv.Reading;
@@ -41,11 +40,15 @@ final class Backups {
             return new BackupOutcome.NotNow(
                     "another client is fetching a backup from this node; try again in a moment");
         }
-        Object reading = calls.ask(
-                Object.class, timeout, token -> new Input.Capture(token, timeout.toNanos()), noReply -> noReply);
-        if (reading instanceof NoReply noReply) {
-            return new BackupOutcome.NotNow(noReply.message());
-        }
+        return calls.ask(
+                Reading.class,
+                timeout,
+                token -> new Input.Capture(token, timeout.toNanos()),
+                this::outcomeOf,
+                noReply -> new BackupOutcome.NotNow(noReply.message()));
+    }
+
+    private BackupOutcome outcomeOf(Reading<?> reading) {
         if (reading instanceof Reading.NoQuorum<?> none) {
             return new BackupOutcome.NoQuorum(none.message());
         }

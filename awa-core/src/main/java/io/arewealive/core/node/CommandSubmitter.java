@@ -63,11 +63,11 @@ record CommandSubmitter(PendingCalls calls, Messages messages, String author) {
     void submit(Command command, Duration timeout, Consumer<Outcome> then) {
         requireTimeout(timeout);
         CommandId id = newCommandId();
-        calls.ask(
+        calls.askAsync(
                 Outcome.class,
                 token -> new Input.Submit(token, id, author, command, timeout.toNanos()),
-                outcome -> then.accept(outcome.map(messages::in)
-                        .orElseGet(() -> new Outcome.Unknown(id, "this node is closed or overloaded"))));
+                noReply -> outcomeOf(id, noReply),
+                outcome -> then.accept(messages.in(outcome)));
     }
 
     static void requireTimeout(Duration timeout) {

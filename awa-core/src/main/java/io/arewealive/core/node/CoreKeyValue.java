@@ -98,7 +98,11 @@ final class CoreKeyValue implements KeyValue {
     private <T> Reading<T> linear(Duration timeout, LongFunction<Input> question) {
         CommandSubmitter.requireTimeout(timeout);
         return (Reading<T>) commands.calls()
-                .ask(Reading.class, timeout, question, noReply -> new Reading.NoLeader<>(noReply.message()));
+                .ask(
+                        Reading.class,
+                        timeout,
+                        question,
+                        noReply -> new Reading.NoLeader<>("nothing was read, because " + noReply.message()));
     }
 
     @Override

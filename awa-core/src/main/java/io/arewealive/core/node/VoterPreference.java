@@ -49,7 +49,7 @@ record VoterPreference(NodeId node, boolean wanted) {
             return "another operator has changed this since";
         }
         if (member.state() != NodeState.ONLINE) {
-            return member.name() + " is " + member.state().word()
+            return member.state().describe(member.name())
                     + "; it becomes a voter when it is online again and has caught up";
         }
         long behind = member.lag().orElse(Long.MAX_VALUE);

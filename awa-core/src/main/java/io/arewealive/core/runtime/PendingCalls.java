@@ -39,14 +39,25 @@ public final class PendingCalls {
      * @param otherwise creates the result if there is no reply
      */
     public <T> T ask(Class<T> answer, Duration timeout, LongFunction<Input> question, Function<NoReply, T> otherwise) {
+        return ask(answer, timeout, question, reply -> reply, otherwise);
+    }
+
+    /** Sends a request to the loop, waits for the reply, and converts it to the result on the caller's thread. */
+    public <T, R> R ask(
+            Class<T> answer,
+            Duration timeout,
+            LongFunction<Input> question,
+            Function<T, R> convert,
+            Function<NoReply, R> otherwise) {
         long token = lastToken.incrementAndGet();
         var future = new CompletableFuture<Object>();
-        pending.put(token, future);
+        Object reply;
         try {
-            if (closed || !mailbox.offer(question.apply(token))) {
-                return otherwise.apply(closed ? NoReply.CLOSED : NoReply.OVERLOADED);
+            Optional<NoReply> rejection = send(token, future, question);
+            if (rejection.isPresent()) {
+                return otherwise.apply(rejection.get());
             }
-            return answer.cast(future.get(timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
+            reply = future.get(timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
         } catch (CancellationException | ExecutionException e) {
             return otherwise.apply(NoReply.CLOSED_WHILE_WAITING);
         } catch (TimeoutException e) {
@@ -57,33 +68,45 @@ public final class PendingCalls {
         } finally {
             pending.remove(token);
         }
+        return convert.apply(answer.cast(reply));
     }
 
     /** Sends a request to the loop and waits for the reply; empty if there is none, for whatever reason. */
     public <T> Optional<T> tryAsk(Class<T> answer, Duration timeout, LongFunction<Input> question) {
-        Object reply = ask(Object.class, timeout, question, noReply -> noReply);
-        return reply instanceof NoReply ? Optional.empty() : Optional.of(answer.cast(reply));
+        return ask(answer, timeout, question, Optional::of, noReply -> Optional.empty());
     }
 
     /**
      * Sends a request to the loop without waiting.
      *
      * @param question creates the input from the token that identifies its reply; the loop replies within the time that the input names
-     * @param then receives the reply; empty if the request was not accepted or the node has stopped. Called on the loop's thread or the
-     *     caller's, and must return immediately
+     * @param otherwise creates the result if there is no reply
+     * @param then receives the result. Called on the loop's thread or the caller's, and must return immediately
      */
-    public <T> void ask(Class<T> answer, LongFunction<Input> question, Consumer<Optional<T>> then) {
+    public <T> void askAsync(
+            Class<T> answer, LongFunction<Input> question, Function<NoReply, T> otherwise, Consumer<T> then) {
         long token = lastToken.incrementAndGet();
         var future = new CompletableFuture<Object>();
-        pending.put(token, future);
+        Optional<NoReply> rejection = send(token, future, question);
+        if (rejection.isPresent()) {
+            pending.remove(token);
+            then.accept(otherwise.apply(rejection.get()));
+            return;
+        }
         CompletableFuture<Void> unused = future.handle((value, failure) -> {
             pending.remove(token);
-            then.accept(Optional.ofNullable(value).map(answer::cast));
+            then.accept(failure == null ? answer.cast(value) : otherwise.apply(NoReply.CLOSED_WHILE_WAITING));
             return null;
         });
+    }
+
+    /** Registers a call and passes its request to the loop. Returns the reason if the request is rejected. */
+    private Optional<NoReply> send(long token, CompletableFuture<Object> reply, LongFunction<Input> question) {
+        pending.put(token, reply);
         if (closed || !mailbox.offer(question.apply(token))) {
-            future.cancel(false);
+            return Optional.of(closed ? NoReply.CLOSED : NoReply.OVERLOADED);
         }
+        return Optional.empty();
     }
 
     /** Passes a reply to its caller. */

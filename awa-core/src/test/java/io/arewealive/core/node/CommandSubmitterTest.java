@@ -6,19 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.runtime.Mailbox;
 import io.arewealive.core.runtime.PendingCalls;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
-/** The outcomes of commands that the node loop does not answer. No loop reads the mailbox in these tests. */
+/** The outcomes of commands, above all of those that the node loop does not answer. No loop reads the mailbox in these tests. */
 class CommandSubmitterTest {
 
     private static final CommandId ID = new CommandId(new UUID(1, 1));
+    private static final long FIRST_TOKEN = 1;
     private static final String QUERY_LATER = "; query the outcome later by the command's id " + ID;
 
     private final Mailbox mailbox = new Mailbox();
@@ -28,11 +32,10 @@ class CommandSubmitterTest {
     void reportsThatClosedNodeHasWrittenNothing() {
         calls.close();
 
-        assertEquals(
-                new Outcome.NoLeader(
-                        ID,
-                        "nothing was written, because this node is closed or has failed (see its status); use another node"),
-                submit());
+        String message =
+                "nothing was written, because this node is closed or has failed (see its status); use another node";
+        assertEquals(new Outcome.NoLeader(ID, message), submit());
+        assertEquals(List.of(message), explained(submitWithoutWaiting()));
     }
 
     @Test
@@ -41,12 +44,14 @@ class CommandSubmitterTest {
             assertTrue(mailbox.offer(new Input.TakeSnapshot(i)));
         }
 
-        assertEquals(
-                new Outcome.NoLeader(ID, "nothing was written, because this node is overloaded; try again"), submit());
+        String message = "nothing was written, because this node is overloaded; try again";
+        assertEquals(new Outcome.NoLeader(ID, message), submit());
+        assertEquals(List.of(message), explained(submitWithoutWaiting()));
     }
 
     @Test
     void reportsUnknownOutcomeIfNodeIsClosedDuringTheCall() throws Exception {
+        List<Outcome> withoutWaiting = submitWithoutWaiting();
         var call = new FutureTask<>(this::submit);
         var caller = new Thread(call);
         caller.start();
@@ -57,6 +62,8 @@ class CommandSubmitterTest {
         assertEquals(
                 new Outcome.Unknown(ID, "this node was closed or has failed during the call" + QUERY_LATER),
                 call.get());
+        assertEquals(
+                List.of("unknown"), withoutWaiting.stream().map(Outcome::word).toList());
     }
 
     @Test
@@ -74,6 +81,29 @@ class CommandSubmitterTest {
         assertEquals(
                 new Outcome.Unknown(ID, "this node did not respond in time" + QUERY_LATER),
                 submit(CommandSubmitter.MIN_TIMEOUT));
+    }
+
+    @Test
+    void namesJavaCallsInRefusalsOfAsynchronousCommands() {
+        List<Outcome> outcomes = new CopyOnWriteArrayList<>();
+        new CommandSubmitter(calls, new Messages(Wording.JAVA_CALLS.translation()))
+                .submit(new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
+
+        calls.answer(FIRST_TOKEN, new Outcome.Refused(ID, Refusal.INVALID, "delete it with: awa node delete web-1"));
+
+        assertEquals(List.of(new Outcome.Refused(ID, Refusal.INVALID, "delete it with: nodes().delete(…)")), outcomes);
+    }
+
+    /** Returns the list that receives the outcome. */
+    private List<Outcome> submitWithoutWaiting() {
+        List<Outcome> outcomes = new CopyOnWriteArrayList<>();
+        new CommandSubmitter(calls, Messages.UNCHANGED)
+                .submit(new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
+        return outcomes;
+    }
+
+    private static List<String> explained(List<Outcome> outcomes) {
+        return outcomes.stream().map(Outcome::explain).toList();
     }
 
     private Outcome submit() {

@@ -62,7 +62,9 @@ final class InMemoryKeyValue implements KeyValue {
         if (consistency == Consistency.LINEAR) {
             requireTimeout(timeout);
             if (!node.hasQuorum()) {
-                return node.isClosed() ? new Reading.NoLeader<>(CLOSED) : new Reading.NoQuorum<>(InMemoryAwa.NO_QUORUM);
+                return node.isClosed()
+                        ? new Reading.NoLeader<>("nothing was read, because " + CLOSED)
+                        : new Reading.NoQuorum<>(InMemoryAwa.NO_QUORUM);
             }
         }
         return new Reading.Found<>(query.get(), history.revision(), consistency, Optional.of(node.timeWithoutQuorum()));
@@ -80,7 +82,7 @@ final class InMemoryKeyValue implements KeyValue {
         return node.compute(() -> {
             if (!node.hasQuorum()) {
                 return node.isClosed()
-                        ? new Outcome.NoLeader(commandId, CLOSED)
+                        ? new Outcome.NoLeader(commandId, "nothing was written, because " + CLOSED)
                         : new Outcome.NoQuorum(commandId, InMemoryAwa.NO_QUORUM);
             }
             if (write instanceof KvWrite.Put put && put.lease() == KvWrite.NEW_LEASE) {

@@ -178,8 +178,8 @@ final class CommandSubmissions {
                     client,
                     new Outcome.NoLeader(
                             id,
-                            pending.size() + " commands with " + (pendingBytes >> 10)
-                                    + " KiB are already pending on this node; nothing was written, try again"),
+                            "nothing was written, because " + pending.size() + " commands with " + (pendingBytes >> 10)
+                                    + " KiB are already pending on this node; try again"),
                     0);
         }
     }
@@ -408,8 +408,9 @@ final class CommandSubmissions {
                                     + p.id()),
                     0);
         } else if (quorum.isReachable()) {
-            String why =
-                    quorum.localFault().orElse("no leader is known yet; nothing was written, try again in a moment");
+            String why = quorum.localFault()
+                    .map(fault -> "nothing was written, because " + fault)
+                    .orElse("no leader is known yet; nothing was written, try again in a moment");
             finish(p, new Outcome.NoLeader(p.id(), why), 0);
         } else {
             finish(p, new Outcome.NoQuorum(p.id(), quorum.explain()), 0);

@@ -66,7 +66,9 @@ final class LinearReads {
     void read(long token, Input question, long timeoutNanos) {
         if (size >= MAX_PENDING) {
             context.emit(new Effect.ReadDone(
-                    token, new Reading.NoLeader<>(MAX_PENDING + " reads are already pending on this node; try again")));
+                    token,
+                    new Reading.NoLeader<>("nothing was read, because " + MAX_PENDING
+                            + " reads are already pending on this node; try again")));
             return;
         }
         size++;
@@ -212,6 +214,7 @@ final class LinearReads {
     private Reading<?> failure() {
         return quorum.isReachable()
                 ? new Reading.NoLeader<>(quorum.localFault()
+                        .map(fault -> "nothing was read, because " + fault)
                         .orElse("no leader answered in time; try again in a moment, or read the local copy"))
                 : new Reading.NoQuorum<>(quorum.explainRead());
     }

@@ -41,8 +41,8 @@ final class LogNotices {
                 EventType.LEADER,
                 Severity.INFO,
                 "cluster",
-                leader.map(id -> context.nameOf(id) + " is the leader in term " + term)
-                        .orElse("no leader is known in term " + term),
+                leader.map(id -> context.nameOf(id) + " is the Raft leader in term " + term)
+                        .orElse("no Raft leader is known in term " + term),
                 Map.of("leader", leader.map(context::nameOf).orElse(""), "term", term));
     }
 

@@ -247,12 +247,12 @@ final class NodePresence {
             context.changedWithoutQuorum.add(node);
         }
         String name = context.nameOf(node);
-        String explanation = transition.reason().isEmpty() ? "" : ": " + transition.reason();
+        boolean hasExplanation = !transition.reason().isEmpty() && transition.to() != NodeState.LEFT;
         context.localEvents.add(
                 EventType.NODE_STATUS,
                 Severity.INFO,
                 name,
-                name + " is " + transition.to().word() + explanation,
+                transition.to().describe(name) + (hasExplanation ? ": " + transition.reason() : ""),
                 Map.of(
                         "node", node.toString(),
                         "from", transition.from().word(),

@@ -115,6 +115,6 @@ public final class AlertSuppression {
         }
         return node.state() == NodeState.ONLINE || node.state() == NodeState.UNKNOWN
                 ? Optional.empty()
-                : Optional.of(node.name() + " is " + node.state().word());
+                : Optional.of(node.state().describe(node.name()));
     }
 }

@@ -267,7 +267,7 @@ class LargeClusterTest {
         cluster.local.run(SECOND);
         assertEquals(List.of(), cluster.stateChanges(others, others));
         assertTrue(
-                cluster.stateChanges(others, List.of(stopping)).stream().allMatch(event -> event.contains("is left")));
+                cluster.stateChanges(others, List.of(stopping)).stream().allMatch(event -> event.contains("has left")));
     }
 
     @Tag("long")

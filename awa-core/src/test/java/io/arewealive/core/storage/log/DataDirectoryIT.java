@@ -68,6 +68,17 @@ class DataDirectoryIT {
     }
 
     @Test
+    void forcedRecoveryReadsLogThatWasNamedWithOtherDigits() throws IOException {
+        withLog();
+        Path segment = directory().resolve("log/segment-0000000001");
+        Files.move(segment, segment.resolveSibling("segment-" + "\u0660".repeat(9) + "\u0661"));
+
+        try (SurvivorDirectory survivor = SurvivorDirectory.open(directory())) {
+            assertEquals(entries(1, 3, 1), survivor.recovered().entries());
+        }
+    }
+
+    @Test
     @Tag("R13")
     void refusesSecondInstanceInTheSameProcess() throws IOException {
         try (DataDirectory data = DataDirectory.open(directory(), "orders")) {
