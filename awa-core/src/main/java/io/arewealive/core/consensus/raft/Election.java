@@ -13,6 +13,8 @@ import java.util.Set;
  *       {@code jitter} after its failure detector has lost the leader. It asks all voters whether they would vote for it, which changes no node's
  *       term (Raft thesis 9.6).
  *   <li>A voter agrees if it has lost the leader too and the candidate's log is at least as up to date as its own.
+ *   <li>A voter that agrees postpones its own pre-vote. If pre-votes cross, the node with the longer log or the smaller id continues. Otherwise
+ *       both would vote for themselves, and the term would have no leader.
  *   <li>With a majority, the candidate enters the next term and requests votes. It counts its own vote once that is on disk; the others reply
  *       only when theirs is.
  *   <li>Rounds without a result follow at increasing intervals, up to the election timeout.
@@ -147,6 +149,20 @@ final class Election {
                 && !hasLeader()
                 && replica.log.isCoveredBy(message.lastIndex(), message.lastTerm());
         replica.out.send(from, new RaftMessage.PreVoteReply(replica.term(), message.attempt(), grant));
+        if (grant) {
+            giveWay(from, message);
+        }
+    }
+
+    /** Leaves the next term to a rival. This affects one round only, because the rival may be unable to reach a majority. */
+    private void giveWay(NodeId rival, RaftMessage.PreVote message) {
+        deadline = Math.max(deadline, replica.now + replica.timingNanos.jitterMax());
+        boolean isSameLog =
+                message.lastIndex() == replica.log.lastIndex() && message.lastTerm() == replica.log.lastTerm();
+        if (replica.role == RaftRole.PRE_CANDIDATE && (!isSameLog || rival.compareTo(replica.self) < 0)) {
+            granted.clear();
+            attempt++; // the replies to the abandoned pre-vote do not count
+        }
     }
 
     void preVoteReply(NodeId from, RaftMessage.PreVoteReply message) {
