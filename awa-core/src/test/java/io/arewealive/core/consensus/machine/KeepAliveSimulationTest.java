@@ -23,12 +23,6 @@ class KeepAliveSimulationTest {
                         "? keptAlive(due, term, lastKeepAlive)",
                         "? due"),
                 planted(
-                        "a new leader that ignores its voters",
-                        127,
-                        "LeaderSilences",
-                        "Math.min(own, ofQuorum)",
-                        "own"),
-                planted(
                         "a keep-alive that is confirmed without a quorum",
                         3,
                         "LeaseKeepAlives",

@@ -125,6 +125,21 @@ class KeepAliveTest {
         assertTrue(nanos <= LeadershipHolder.LEASE.plus(TOLERANCE).toNanos(), nanos / 1_000_000 + " ms");
     }
 
+    /** One voter misses the last heartbeats, so it does not know by itself how late a renewal was confirmed. */
+    @ParameterizedTest
+    @CsvSource({"2,0", "2,110", "2,230", "2,340", "3,0", "3,110", "3,230", "3,340"})
+    void leaseDoesNotExpireEarlyIfOneVoterMissedItsRenewal(int voter, int phaseMillis) {
+        LeadershipHolder holder = start(3, 1);
+        run(holder, Duration.ofMillis(phaseMillis));
+        cluster.cutOneWay(1, voter);
+        run(holder, Duration.ofMillis(400));
+
+        loseRaftLeader(true);
+        run(holder, Duration.ofSeconds(4));
+
+        assertTrue(holder.expiredNanos().orElseThrow() >= holder.validUntilNanos());
+    }
+
     @Test
     void newLeaderDoesNotExtendOtherLeases() {
         LeadershipHolder holder = start(3, 2);

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 final class ServerLog {
     private static final Pattern STATE =
             Pattern.compile("(\\S+) INFO +node=\\S+ (\\S+) is (online|suspect|offline|left)(: .*)?");
-    private static final Pattern LEADER = Pattern.compile("\\S+ INFO +node=\\S+ (\\S+) is the (?:Raft )?leader in term \\d+");
+    private static final Pattern LEADER =
+            Pattern.compile("\\S+ INFO +node=\\S+ (\\S+) is the (?:Raft )?leader in term \\d+");
 
     private final Path file;
     private final Map<String, Change> latest = new HashMap<>();
