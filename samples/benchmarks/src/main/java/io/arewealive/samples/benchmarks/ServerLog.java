@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** Follows the states that a server writes to its log. Unlike a JMX connection, this costs the server nothing. */
 final class ServerLog {
     private static final Pattern STATE =
-            Pattern.compile("(\\S+) INFO +node=\\S+ (\\S+) is (online|suspect|offline|left)(: .*)?");
+            Pattern.compile("(\\S+) INFO +node=\\S+ (\\S+) (?:is|has) (online|suspect|offline|left)(: .*)?");
     private static final Pattern LEADER =
             Pattern.compile("\\S+ INFO +node=\\S+ (\\S+) is the (?:Raft )?leader in term \\d+");
 
