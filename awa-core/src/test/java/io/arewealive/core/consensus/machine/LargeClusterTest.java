@@ -266,8 +266,9 @@ class LargeClusterTest {
         cluster.await(Duration.ofMillis(200), others, List.of(stopping), LEFT);
         cluster.local.run(SECOND);
         assertEquals(List.of(), cluster.stateChanges(others, others));
-        assertTrue(
-                cluster.stateChanges(others, List.of(stopping)).stream().allMatch(event -> event.contains("has left")));
+        List<String> changes = cluster.stateChanges(others, List.of(stopping));
+        // Local events say "has left", those of the log "is left".
+        assertTrue(changes.stream().allMatch(event -> event.matches(".* (has|is) left.*")), changes::toString);
     }
 
     @Tag("long")
