@@ -266,9 +266,15 @@ class LargeClusterTest {
         cluster.await(Duration.ofMillis(200), others, List.of(stopping), LEFT);
         cluster.local.run(SECOND);
         assertEquals(List.of(), cluster.stateChanges(others, others));
-        List<String> changes = cluster.stateChanges(others, List.of(stopping));
-        // Local events say "has left", those of the log "is left".
-        assertTrue(changes.stream().allMatch(event -> event.matches(".* (has|is) left.*")), changes::toString);
+        for (int viewer : others) {
+            String prefix = "n" + viewer + ": n" + stopping;
+            assertEquals(
+                    List.of(prefix + " has left", prefix + " is left: left gracefully"),
+                    cluster.stateChanges(List.of(viewer), List.of(stopping)).stream()
+                            .sorted()
+                            .toList(),
+                    "the local event and that of the log");
+        }
     }
 
     @Tag("long")
