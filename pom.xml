@@ -67,7 +67,6 @@
     <greenmail.version>2.1.13</greenmail.version>
     <selenium.version>4.53.0</selenium.version>
     <archunit.version>1.5.0</archunit.version>
-    <jqwik.version>1.10.1</jqwik.version>
     <jmh.version>1.37</jmh.version>
 
     <awa.warnings>-Werror</awa.warnings>
@@ -296,11 +295,6 @@
         <version>${shedlock-tests.version}</version>
       </dependency>
       <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
@@ -349,11 +343,6 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -428,7 +417,7 @@
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>@{argLine} ${awa.tests.jvm} -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
+            <argLine>@{argLine} ${awa.tests.jvm} -XX:+UseSerialGC</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -443,9 +432,6 @@
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-            <properties>
-              <configurationParameters>jqwik.database = target/jqwik-database-it-${surefire.forkNumber}</configurationParameters>
-            </properties>
           </configuration>
         </plugin>
         <plugin>

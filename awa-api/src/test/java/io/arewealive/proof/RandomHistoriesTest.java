@@ -12,8 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 /** Random histories that are known to be linearizable or not, by construction or by a slow exhaustive check. */
@@ -21,39 +19,47 @@ class RandomHistoriesTest {
 
     private static final String KEY = "k";
 
-    @Property(tries = 300)
-    void acceptsHistoryOfSingleRegister(@ForAll long seed) {
-        List<Operation> history = GeneratedHistory.fromSeed(seed).operations;
+    @Test
+    void acceptsHistoryOfSingleRegister() {
+        RandomInput.check(300, input -> {
+            List<Operation> history = GeneratedHistory.fromSeed(input.anyLong()).operations;
 
-        Linearizability.check(history).orThrow();
+            Linearizability.check(history).orThrow();
+        });
     }
 
-    @Property(tries = 200)
-    void rejectsStaleRead(@ForAll long seed) {
-        GeneratedHistory generated = GeneratedHistory.fromSeed(seed);
-        Optional<List<Operation>> stale = generated.withStaleRead();
+    @Test
+    void rejectsStaleRead() {
+        RandomInput.check(200, input -> {
+            GeneratedHistory generated = GeneratedHistory.fromSeed(input.anyLong());
+            Optional<List<Operation>> stale = generated.withStaleRead();
 
-        stale.ifPresent(history -> assertInstanceOf(Verdict.Violated.class, Linearizability.check(history)));
+            stale.ifPresent(history -> assertInstanceOf(Verdict.Violated.class, Linearizability.check(history)));
+        });
     }
 
-    @Property(tries = 200)
-    void rejectsLostWrite(@ForAll long seed) {
-        GeneratedHistory generated = GeneratedHistory.fromSeed(seed);
-        Optional<List<Operation>> lost = generated.withLostWrite();
+    @Test
+    void rejectsLostWrite() {
+        RandomInput.check(200, input -> {
+            GeneratedHistory generated = GeneratedHistory.fromSeed(input.anyLong());
+            Optional<List<Operation>> lost = generated.withLostWrite();
 
-        lost.ifPresent(history -> assertInstanceOf(Verdict.Violated.class, Linearizability.check(history)));
+            lost.ifPresent(history -> assertInstanceOf(Verdict.Violated.class, Linearizability.check(history)));
+        });
     }
 
-    @Property(tries = 50)
-    void parsesFormattedOperations(@ForAll long seed) {
-        List<Operation> history = GeneratedHistory.fromSeed(seed).operations;
+    @Test
+    void parsesFormattedOperations() {
+        RandomInput.check(50, input -> {
+            List<Operation> history = GeneratedHistory.fromSeed(input.anyLong()).operations;
 
-        assertEquals(
-                history,
-                history.stream()
-                        .map(OperationLine::of)
-                        .map(OperationLine::parse)
-                        .toList());
+            assertEquals(
+                    history,
+                    history.stream()
+                            .map(OperationLine::of)
+                            .map(OperationLine::parse)
+                            .toList());
+        });
     }
 
     @Test

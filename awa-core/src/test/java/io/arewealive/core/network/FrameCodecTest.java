@@ -7,12 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.node.NodeId;
+import io.arewealive.proof.RandomInput;
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 /** Encodes and decodes frames. */
@@ -20,36 +17,53 @@ class FrameCodecTest {
 
     private static final int LENGTH_AT = FrameCodec.OVERHEAD - 4;
 
-    @Property
-    void decodesWhatItEncodes(@ForAll long a, @ForAll long b, @ForAll boolean greeting, @ForAll byte[] body) {
-        Frame frame = new Frame(greeting, new UUID(a, b), new NodeId(new UUID(b, a)), a ^ b, Bytes.owning(body));
+    @Test
+    void decodesWhatItEncodes() {
+        RandomInput.check(1_000, input -> {
+            long a = input.anyLong();
+            long b = input.anyLong();
+            boolean greeting = input.anyBoolean();
+            byte[] body = input.bytes(255);
+            Frame frame = new Frame(greeting, new UUID(a, b), new NodeId(new UUID(b, a)), a ^ b, Bytes.owning(body));
 
-        byte[] bytes = FrameCodec.encode(frame);
+            byte[] bytes = FrameCodec.encode(frame);
 
-        assertEquals(FrameCodec.OVERHEAD + body.length, bytes.length);
-        assertTrue(FrameCodec.isFrame(bytes, 0, bytes.length));
-        assertEquals(frame, FrameCodec.decode(bytes, 0, bytes.length));
+            assertEquals(FrameCodec.OVERHEAD + body.length, bytes.length);
+            assertTrue(FrameCodec.isFrame(bytes, 0, bytes.length));
+            assertEquals(frame, FrameCodec.decode(bytes, 0, bytes.length));
+        });
     }
 
-    @Property
-    void anyBytesAreFrameOrRefused(@ForAll byte[] bytes) {
-        decodeOrRefuse(bytes);
+    @Test
+    void anyBytesAreFrameOrRefused() {
+        RandomInput.check(1_000, input -> {
+            byte[] bytes = input.bytes(255);
+            decodeOrRefuse(bytes);
+        });
     }
 
-    @Property
-    void frameWithChangedByteIsFrameOrRefused(
-            @ForAll @Size(max = 64) byte[] body, @ForAll @IntRange(max = 113) int at, @ForAll byte value) {
-        byte[] bytes = FrameCodec.encode(frame(body));
-        bytes[at % bytes.length] = value;
+    @Test
+    void frameWithChangedByteIsFrameOrRefused() {
+        RandomInput.check(1_000, input -> {
+            byte[] body = input.bytes(64);
+            int at = input.between(0, 113);
+            byte value = input.anyByte();
+            byte[] bytes = FrameCodec.encode(frame(body));
+            bytes[at % bytes.length] = value;
 
-        decodeOrRefuse(bytes);
+            decodeOrRefuse(bytes);
+        });
     }
 
-    @Property
-    void refusesTruncatedFrames(@ForAll @Size(max = 64) byte[] body, @ForAll @IntRange(max = 113) int at) {
-        byte[] bytes = FrameCodec.encode(frame(body));
+    @Test
+    void refusesTruncatedFrames() {
+        RandomInput.check(1_000, input -> {
+            byte[] body = input.bytes(64);
+            int at = input.between(0, 113);
+            byte[] bytes = FrameCodec.encode(frame(body));
 
-        assertThrows(WireException.class, () -> FrameCodec.decode(bytes, 0, at % bytes.length));
+            assertThrows(WireException.class, () -> FrameCodec.decode(bytes, 0, at % bytes.length));
+        });
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.proof.Examples;
+import io.arewealive.proof.RandomInput;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
@@ -16,11 +17,7 @@ import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
 
 /** Whatever users type stays text: it changes the structure of no response. */
 class UserTextTest {
@@ -28,51 +25,51 @@ class UserTextTest {
     private static final Pattern SAMPLE =
             Pattern.compile("# .*|\\w+\\{(\\w+=\"([^\"\\\\\n]|\\\\[\\\\\"n])*+\",?)++} [-0-9.E]+", Pattern.UNIX_LINES);
 
-    @Provide
-    Arbitrary<String> texts() {
-        return Arbitraries.of(
-                        "<",
-                        ">",
-                        "\"",
-                        "'",
-                        "&",
-                        "\\",
-                        "\n",
-                        "\r\n",
-                        "\0",
-                        "}",
-                        "</title>",
-                        "<script>",
-                        "<!--",
-                        "ü",
-                        Character.toString(0x202E),
-                        "\u2028",
-                        "a",
-                        "9999-99-99T99:99:99Z")
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(6)
-                .map(parts -> String.join("", parts));
-    }
+    private static final List<String> PARTS = List.of(
+            "<",
+            ">",
+            "\"",
+            "'",
+            "&",
+            "\\",
+            "\n",
+            "\r\n",
+            "\0",
+            "}",
+            "</title>",
+            "<script>",
+            "<!--",
+            "ü",
+            Character.toString(0x202E),
+            "\u2028",
+            "a",
+            "9999-99-99T99:99:99Z");
 
-    @Property(tries = 100, seed = "29")
-    void staysText(@ForAll("texts") String text) {
-        StatusHandler handler = handlerWith(text);
-        Response page = handler.handle(new Request("GET", "/"));
-        Response plain = handlerWith("x").handle(new Request("GET", "/"));
+    @Test
+    void staysText() {
+        RandomInput.check(100, input -> {
+            String text = String.join("", input.list(1, 6, () -> input.oneOf(PARTS)));
+            StatusHandler handler = handlerWith(text);
+            Response page = handler.handle(new Request("GET", "/"));
+            Response plain = handlerWith("x").handle(new Request("GET", "/"));
 
-        assertEquals(structure(plain.body()), structure(page.body()));
-        assertEquals(-1, page.body().indexOf(0x202E));
-        page.headers().values().forEach(value -> assertTrue(value.matches("[ -~]*"), value));
-        for (String line : handler.handle(new Request("GET", "/metrics")).body().split("\n", 0)) {
-            assertTrue(SAMPLE.matcher(line).matches(), line);
-        }
-        try (var json = Json.createReader(new StringReader(
-                handler.handle(new Request("GET", "/status.json")).body()))) {
-            assertEquals(
-                    text,
-                    json.readObject().getJsonArray("services").getJsonObject(0).getString("name"));
-        }
+            assertEquals(structure(plain.body()), structure(page.body()));
+            assertEquals(-1, page.body().indexOf(0x202E));
+            page.headers().values().forEach(value -> assertTrue(value.matches("[ -~]*"), value));
+            for (String line :
+                    handler.handle(new Request("GET", "/metrics")).body().split("\n", 0)) {
+                assertTrue(SAMPLE.matcher(line).matches(), line);
+            }
+            try (var json = Json.createReader(new StringReader(
+                    handler.handle(new Request("GET", "/status.json")).body()))) {
+                assertEquals(
+                        text,
+                        json.readObject()
+                                .getJsonArray("services")
+                                .getJsonObject(0)
+                                .getString("name"));
+            }
+        });
     }
 
     private static String structure(String html) {

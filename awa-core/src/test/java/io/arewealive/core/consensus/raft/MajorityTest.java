@@ -5,19 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.node.NodeId;
+import io.arewealive.proof.RandomInput;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MajorityTest {
+
+    private static final List<Integer> NUMBERS = List.of(0, 1, 2, 3, 4, 5, 6, 7);
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4"})
@@ -43,49 +42,55 @@ class MajorityTest {
         assertTrue(Majority.of(joint, SimCluster.idsOf(0, 1, 3)::contains));
     }
 
-    @Property
-    void reachedIsTheHighestValueOfAMajority(
-            @ForAll("memberships") Membership membership, @ForAll @Size(8) List<@IntRange(max = 9) Integer> values) {
-        long reached = Majority.reached(membership, node -> values.get(SimCluster.numberOf(node)));
+    @Test
+    void reachedIsTheHighestValueOfAMajority() {
+        RandomInput.check(1_000, input -> {
+            Membership membership = membership(input);
+            List<Integer> values = input.list(8, 8, () -> input.between(0, 9));
+            long reached = Majority.reached(membership, node -> values.get(SimCluster.numberOf(node)));
 
-        for (int value = 0; value <= 9; value++) {
-            int wanted = value;
-            assertEquals(
-                    value <= reached,
-                    Majority.of(membership, node -> values.get(SimCluster.numberOf(node)) >= wanted),
-                    "value " + value);
-        }
+            for (int value = 0; value <= 9; value++) {
+                int wanted = value;
+                assertEquals(
+                        value <= reached,
+                        Majority.of(membership, node -> values.get(SimCluster.numberOf(node)) >= wanted),
+                        "value " + value);
+            }
+        });
     }
 
-    @Property
-    void majoritiesOfTheSameVotersOverlap(
-            @ForAll("memberships") Membership membership,
-            @ForAll Set<@IntRange(max = 7) Integer> one,
-            @ForAll Set<@IntRange(max = 7) Integer> other) {
-        boolean both = Majority.of(membership, node -> one.contains(SimCluster.numberOf(node)))
-                && Majority.of(membership, node -> other.contains(SimCluster.numberOf(node)));
-        var common = new HashSet<>(one);
-        common.retainAll(other);
+    @Test
+    void majoritiesOfTheSameVotersOverlap() {
+        RandomInput.check(1_000, input -> {
+            Membership membership = membership(input);
+            List<Integer> one = input.subset(NUMBERS, 0, 8);
+            List<Integer> other = input.subset(NUMBERS, 0, 8);
+            boolean both = Majority.of(membership, node -> one.contains(SimCluster.numberOf(node)))
+                    && Majority.of(membership, node -> other.contains(SimCluster.numberOf(node)));
+            var common = new HashSet<>(one);
+            common.retainAll(other);
 
-        assertTrue(!both || !common.isEmpty());
+            assertTrue(!both || !common.isEmpty());
+        });
     }
 
-    @Property
-    void jointMajorityIncludesMajoritiesOfOldAndNewVoters(
-            @ForAll("memberships") Membership joint, @ForAll Set<@IntRange(max = 7) Integer> yes) {
-        if (Majority.of(joint, node -> yes.contains(SimCluster.numberOf(node)))) {
-            assertTrue(Majority.of(Membership.of(joint.voters()), node -> yes.contains(SimCluster.numberOf(node))));
-            assertTrue(!joint.isJoint()
-                    || Majority.of(Membership.of(joint.outgoing()), node -> yes.contains(SimCluster.numberOf(node))));
-        }
+    @Test
+    void jointMajorityIncludesMajoritiesOfOldAndNewVoters() {
+        RandomInput.check(1_000, input -> {
+            Membership joint = membership(input);
+            List<Integer> yes = input.subset(NUMBERS, 0, 8);
+            if (Majority.of(joint, node -> yes.contains(SimCluster.numberOf(node)))) {
+                assertTrue(Majority.of(Membership.of(joint.voters()), node -> yes.contains(SimCluster.numberOf(node))));
+                assertTrue(!joint.isJoint()
+                        || Majority.of(
+                                Membership.of(joint.outgoing()), node -> yes.contains(SimCluster.numberOf(node))));
+            }
+        });
     }
 
-    @net.jqwik.api.Provide
-    net.jqwik.api.Arbitrary<Membership> memberships() {
-        var nodes = net.jqwik.api.Arbitraries.integers().between(0, 7).map(SimCluster::idOf);
-        return net.jqwik.api.Combinators.combine(
-                        nodes.set().ofMinSize(1).ofMaxSize(7), nodes.set().ofMaxSize(7))
-                .as((voters, outgoing) -> new Membership(new TreeSet<>(voters), new TreeSet<>(outgoing)));
+    private static Membership membership(RandomInput input) {
+        List<NodeId> nodes = NUMBERS.stream().map(SimCluster::idOf).toList();
+        return new Membership(new TreeSet<>(input.subset(nodes, 1, 7)), new TreeSet<>(input.subset(nodes, 0, 7)));
     }
 
     private static Set<NodeId> first(int count) {

@@ -3,17 +3,16 @@ package io.arewealive.core.monitoring.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.arewealive.proof.RandomInput;
 import jakarta.json.JsonException;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,22 +50,20 @@ class RelaxedJsonTest {
         assertThrows(JsonException.class, () -> parse(RelaxedJson.strict(input)));
     }
 
-    @Property(tries = 300)
-    void preservesStrictJson(@ForAll("objects") Map<String, Object> members) {
-        String strict = JSON.createObjectBuilder(members).build().toString();
+    @Test
+    void preservesStrictJson() {
+        RandomInput.check(300, input -> {
+            Map<String, Object> members = new HashMap<>();
+            input.list(0, 4, () -> input.text(8)).forEach(name -> members.put(name, value(input)));
+            String strict = JSON.createObjectBuilder(members).build().toString();
 
-        assertEquals(parse(strict), parse(RelaxedJson.strict(strict)));
+            assertEquals(parse(strict), parse(RelaxedJson.strict(strict)));
+        });
     }
 
-    @Provide
-    Arbitrary<Map<String, Object>> objects() {
-        Arbitrary<String> texts = Arbitraries.strings().ofMaxLength(8);
-        Arbitrary<Object> values = Arbitraries.oneOf(
-                texts.map(text -> (Object) text),
-                Arbitraries.longs().map(number -> (Object) number),
-                Arbitraries.of(true, false).map(flag -> (Object) flag),
-                texts.list().ofMaxSize(3).map(list -> (Object) list));
-        return Arbitraries.maps(texts, values).ofMaxSize(4);
+    private static Object value(RandomInput input) {
+        return input.oneOf(List.<Object>of(
+                input.text(8), input.anyLong(), input.anyBoolean(), input.list(0, 3, () -> input.text(8))));
     }
 
     private static JsonValue parse(String text) {
