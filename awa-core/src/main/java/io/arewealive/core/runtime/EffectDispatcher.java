@@ -123,8 +123,8 @@ public final class EffectDispatcher implements Consumer<Effect> {
             calls.reached(reached.logIndex());
         } else if (effect instanceof Effect.ReadDone done) {
             calls.answer(done.token(), done.reading());
-        } else if (effect instanceof Effect.KeyChanged change) {
-            keys.add(change.change());
+        } else if (effect instanceof Effect.KeysChanged changed) {
+            keys.addAll(changed.changes());
         } else if (effect instanceof Effect.KeysRestored restored) {
             keys.restored(restored.revision());
         } else if (effect instanceof Effect.StatusDone done) {

@@ -280,7 +280,9 @@ final class Replication {
         if (entry.index() > replayThrough && !isNewNode) {
             applied.events().forEach(event -> context.emit(new Effect.PublishEvent(event)));
         }
-        applied.changes().forEach(change -> context.emit(new Effect.KeyChanged(change)));
+        if (!applied.changes().isEmpty()) {
+            context.emit(new Effect.KeysChanged(applied.changes()));
+        }
         leaseExpiry.applied(applied);
         keepAlives.applied(applied);
         submissions.applied(applied);

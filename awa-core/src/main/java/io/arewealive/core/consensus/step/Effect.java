@@ -131,8 +131,8 @@ public sealed interface Effect {
     /** Completes a read of the key-value store. */
     record ReadDone(long token, Reading<?> reading) implements Effect {}
 
-    /** Notifies watchers of a changed key. */
-    record KeyChanged(KvChange change) implements Effect {}
+    /** Notifies watchers of the keys that one entry has changed. */
+    record KeysChanged(List<KvChange> changes) implements Effect {}
 
     /** Reports that the key-value store was restored from a snapshot, so that earlier changes are unknown on this node. */
     record KeysRestored(long revision) implements Effect {}

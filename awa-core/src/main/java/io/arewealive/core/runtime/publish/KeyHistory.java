@@ -34,6 +34,16 @@ public final class KeyHistory {
         ownKeyListener = call;
     }
 
+    /** Adds the changes of one transaction, so that no reader sees only a part of them. */
+    public void addAll(List<KvChange> changes) {
+        lock.lock();
+        try {
+            changes.forEach(this::add);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Adds a change. */
     public void add(KvChange change) {
         lock.lock();

@@ -173,8 +173,8 @@ final class SimRuntime {
             host.committedIndex = reached.logIndex();
         } else if (effect instanceof Effect.ReadDone done) {
             host.answer(cluster.nanos(), done.token(), done.reading());
-        } else if (effect instanceof Effect.KeyChanged changed) {
-            host.keyChanges.add(changed.change());
+        } else if (effect instanceof Effect.KeysChanged changed) {
+            host.keyChanges.addAll(changed.changes());
         } else if (effect instanceof Effect.StatusDone done) {
             host.answer(cluster.nanos(), done.token(), done.status());
         } else if (effect instanceof Effect.SnapshotDone done) {

@@ -47,6 +47,20 @@ class KeyHistoryTest {
     }
 
     @Test
+    void readerNeverSeesAPartOfATransaction() throws Exception {
+        var seen = new CompletableFuture<Long>();
+        var reader = new Thread(() -> seen.complete(history.since("", 0, 10).revision()));
+        history.setOwnKeyListener(() -> {
+            reader.start();
+            Awaitility.await().atMost(LONG).until(() -> reader.getState() != Thread.State.RUNNABLE);
+        });
+
+        history.addAll(List.of(change(1, "awa/first", 1), change(2, "second", 1)));
+
+        assertEquals(2, seen.get(1, TimeUnit.MINUTES));
+    }
+
+    @Test
     void keepsTenThousandChangesAndFourMebibytes() throws InterruptedException {
         for (int i = 1; i <= 12_000; i++) {
             history.add(change(i, "k", 10));
