@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -24,13 +25,9 @@ import java.util.function.Supplier;
  */
 public final class DriverRun implements AutoCloseable {
 
-    private static final int MAX_ATTEMPTS = 3;
-    private static final Duration INITIAL_RETRY_DELAY = Duration.ofMillis(500);
-    private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
     private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration REPORTER_CLOSE_TIMEOUT = Duration.ofSeconds(4);
     private static final int MAX_MESSAGE_LENGTH = 1_000;
-    private static final long NONE = -1;
 
     private final String name;
     private final String leadership;
@@ -40,16 +37,9 @@ public final class DriverRun implements AutoCloseable {
     private final Supplier<Instant> wall;
     private final Predicate<Duration> resign;
     private final Thread controlThread;
-    private long targetToken = NONE;
+    private final HookRules rules = new HookRules();
     private Optional<Takeover> takeover = Optional.empty();
-    /** The token that the driver was last started with, or 0 after a stop; also set after attempts that are not retried. */
-    private long appliedToken = NONE;
-
-    private long attempted = NONE;
-    private int attempts;
     private Optional<Thread> startThread = Optional.empty();
-    private boolean wasLeader;
-    private boolean closed;
     private Takeover lastTakeover;
     private volatile DriverStatus status;
 
@@ -110,10 +100,7 @@ public final class DriverRun implements AutoCloseable {
      * @param now the leadership that the node holds; empty if it is not the leader
      */
     public synchronized void tell(Optional<Takeover> now) {
-        long token = now.map(Takeover::token).orElse(0L);
-        if (targetToken != token) {
-            targetToken = token;
-            wasLeader |= token > 0;
+        if (rules.setToken(now.map(Takeover::token).orElse(0L))) {
             takeover = now;
             startThread.ifPresent(Thread::interrupt);
             notifyAll();
@@ -124,128 +111,112 @@ public final class DriverRun implements AutoCloseable {
      * After the node has lost the leadership, waits until the driver's {@code stop} has returned or failed once; does not wait for retries.
      */
     public synchronized void awaitStop() throws InterruptedException {
-        while (!closed && targetToken == 0 && wasLeader && !driver.onlyTells()) {
+        while (rules.isStopPending() && !driver.onlyTells()) {
             wait();
         }
     }
 
     private void run() {
         try {
-            for (long target = awaitTarget(); target != NONE; target = awaitTarget()) {
-                Optional<String> problem = target == 0 ? stop() : start(target);
-                attempted(target, problem);
+            for (Optional<Attempt> next = awaitNext(); next.isPresent(); next = awaitNext()) {
+                returned(next.get(), awaitResult(next.get()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Waits for the next change of the leadership, or for the pause after a failed call to end. */
-    private synchronized long awaitTarget() throws InterruptedException {
-        long pauseUntil =
-                System.nanoTime() + (attempted == targetToken ? retryDelay().toNanos() : 0);
-        while (!(closed && appliedToken == 0)) {
-            long left = attempted == targetToken ? pauseUntil - System.nanoTime() : 0;
-            if (targetToken != appliedToken && left <= 0) {
-                return targetToken;
-            }
-            if (targetToken == appliedToken) {
+    /** A call of the driver; the worker is empty if no thread could be started. */
+    private record Attempt(boolean isStart, Optional<Thread> worker, CompletableFuture<Void> result) {}
+
+    /** Waits until a call is due, and begins it. Returns empty at the end of the run. */
+    private synchronized Optional<Attempt> awaitNext() throws InterruptedException {
+        while (!rules.isDone()) {
+            Optional<Duration> delay = rules.delay(System.nanoTime());
+            if (delay.isEmpty()) {
                 wait();
+            } else if (delay.get().isZero()) {
+                return Optional.of(begin(rules.begin() == HookRules.Call.START));
             } else {
-                wait(Math.max(1, left / 1_000_000));
+                TimeUnit.NANOSECONDS.timedWait(this, delay.get().toNanos());
             }
         }
-        return NONE;
+        return Optional.empty();
     }
 
-    private Duration retryDelay() {
-        Duration pause = INITIAL_RETRY_DELAY.multipliedBy(1L << Math.min(Math.max(attempts - 1, 0), 10));
-        return pause.compareTo(MAX_RETRY_DELAY) < 0 ? pause : MAX_RETRY_DELAY;
-    }
-
-    private Optional<String> start(long token) throws InterruptedException {
-        Takeover now;
-        synchronized (this) {
-            if (targetToken != token) {
-                return Optional.of("the node lost the leadership");
-            }
-            now = takeover.orElseThrow();
-            lastTakeover = now;
+    private Attempt begin(boolean isStart) {
+        if (isStart) {
+            lastTakeover = takeover.orElseThrow();
+            publish(DriverState.STARTING, Optional.empty());
+        } else {
+            publish(DriverState.STOPPING, status.problem().filter(any -> status.state() == DriverState.STOPPING));
         }
-        publish(DriverState.STARTING, Optional.empty());
-        return call(() -> driver.start(now), true);
-    }
-
-    private Optional<String> stop() throws InterruptedException {
-        Takeover former;
-        synchronized (this) {
-            former = lastTakeover;
-        }
-        publish(DriverState.STOPPING, status.problem());
-        return call(() -> driver.stop(former), false);
-    }
-
-    private interface Call {
-        void run() throws Exception;
-    }
-
-    private Optional<String> call(Call call, boolean isStart) throws InterruptedException {
+        Takeover argument = lastTakeover;
         var result = new CompletableFuture<Void>();
-        Thread worker = threads.newThread(() -> {
-            try {
-                call.run();
-                result.complete(null);
-            } catch (Throwable e) {
-                result.completeExceptionally(e);
-            }
-        });
-        worker.setName("awa-drive-" + node + "-" + name);
-        synchronized (this) {
-            startThread = isStart ? Optional.of(worker) : Optional.empty();
-            worker.start();
-        }
         try {
-            Void unused = result.get(driver.timeout().toNanos(), TimeUnit.NANOSECONDS);
+            Thread worker = threads.newThread(() -> call(isStart, argument, result));
+            worker.setName("awa-drive-" + node + "-" + name);
+            worker.start();
+            startThread = Optional.of(worker).filter(any -> isStart);
+            return new Attempt(isStart, Optional.of(worker), result);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            return new Attempt(isStart, Optional.empty(), CompletableFuture.failedFuture(e));
+        }
+    }
+
+    private void call(boolean isStart, Takeover argument, CompletableFuture<Void> result) {
+        try {
+            if (isStart) {
+                driver.start(argument);
+            } else {
+                driver.stop(argument);
+            }
+            result.complete(null);
+        } catch (Throwable e) {
+            result.completeExceptionally(e);
+        }
+    }
+
+    /** Returns the problem, if the call fails or takes too long. */
+    private Optional<String> awaitResult(Attempt attempt) throws InterruptedException {
+        try {
+            Void unused = attempt.result().get(driver.timeout().toNanos(), TimeUnit.NANOSECONDS);
             return Optional.empty();
-        } catch (ExecutionException e) {
-            return Optional.of(truncated(message(Objects.requireNonNullElse(e.getCause(), e))));
+        } catch (ExecutionException | CancellationException e) {
+            return Optional.of(truncated(FailureText.of(Objects.requireNonNullElse(e.getCause(), e))));
         } catch (TimeoutException e) {
+            Thread worker = attempt.worker().orElseThrow();
             worker.interrupt();
             worker.join(INTERRUPT_TIMEOUT.toMillis());
             return Optional.of("it took longer than " + driver.timeout().toMillis() + " ms"
                     + (worker.isAlive() ? " and ignores its interruption" : ""));
-        } finally {
-            synchronized (this) {
-                startThread = Optional.empty();
-            }
         }
-    }
-
-    private static String message(Throwable failure) {
-        return FailureText.of(failure);
     }
 
     private static String truncated(String text) {
         return text.length() <= MAX_MESSAGE_LENGTH ? text : text.substring(0, MAX_MESSAGE_LENGTH) + "…";
     }
 
-    private synchronized void attempted(long target, Optional<String> problem) {
-        attempts = attempted == target ? attempts + 1 : 1;
-        attempted = target;
-        boolean isOver = problem.isEmpty();
-        wasLeader &= target != 0;
-        if (target == 0) {
-            publish(isOver ? DriverState.STOPPED : DriverState.STOPPING, problem);
-        } else if (isOver || targetToken == target) {
-            publish(isOver ? DriverState.STARTED : DriverState.STARTING, problem);
-            if (!isOver && attempts >= MAX_ATTEMPTS && !driver.onlyTells()) {
-                isOver = resign.test(retryDelay());
-            }
+    private synchronized void returned(Attempt attempt, Optional<String> problem) {
+        startThread = Optional.empty();
+        rules.returned(problem.isEmpty(), System.nanoTime());
+        if (!attempt.isStart()) {
+            publish(problem.isEmpty() ? DriverState.STOPPED : DriverState.STOPPING, problem);
+        } else if (lastTakeover.token() == rules.token()) {
+            publish(problem.isEmpty() ? DriverState.STARTED : DriverState.STARTING, problem);
         }
-        if (isOver || (target == 0 && closed)) {
-            appliedToken = target;
-            attempts = 0;
+        if (attempt.isStart() && !attempt.result().isDone()) {
+            rules.startAbandoned();
+            var unused = attempt.result().whenComplete((result, failure) -> abandonedStartEnded());
         }
+        if (!driver.onlyTells() && rules.resignation().filter(resign).isPresent()) {
+            rules.resigned();
+        }
+        notifyAll();
+    }
+
+    private synchronized void abandonedStartEnded() {
+        rules.abandonedStartEnded();
         notifyAll();
     }
 
@@ -254,7 +225,7 @@ public final class DriverRun implements AutoCloseable {
                 name,
                 leadership,
                 state,
-                targetToken > 0 ? OptionalLong.of(targetToken) : OptionalLong.empty(),
+                rules.token() > 0 ? OptionalLong.of(rules.token()) : OptionalLong.empty(),
                 state == status.state() ? status.since() : wall.get(),
                 problem);
     }
@@ -271,20 +242,24 @@ public final class DriverRun implements AutoCloseable {
 
     /**
      * Stops the driver and waits for its {@code stop} call: up to 2 s longer than {@link Driver#timeout}, or 4 s for a driver that only
-     * reports the leader. Idempotent.
+     * reports the leader. A start that is in progress gets the same time before. Idempotent.
      */
     @Override
     public void close() {
+        int calls;
         synchronized (this) {
-            closed = true;
+            calls = startThread.isPresent() && !driver.onlyTells() ? 2 : 1;
             tell(Optional.empty());
+            rules.close();
             notifyAll();
         }
         try {
-            controlThread.join(closeTimeout().toMillis());
+            controlThread.join(closeTimeout().multipliedBy(calls).toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        controlThread.interrupt();
+        if (driver.onlyTells()) { // otherwise the thread still owes a stop, and ends after it
+            controlThread.interrupt();
+        }
     }
 }

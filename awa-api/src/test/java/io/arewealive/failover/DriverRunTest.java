@@ -2,6 +2,7 @@ package io.arewealive.failover;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.failover.DriverStatus.DriverState;
@@ -143,6 +144,35 @@ class DriverRunTest {
 
         await().atMost(Duration.ofMinutes(1)).until(() -> run.status().state() == DriverState.STOPPED);
         assertEquals(Optional.empty(), run.status().problem());
+    }
+
+    @Test
+    void stopsAfterAnInterruptedStartOfANodeThatWasStoppedBefore() throws Exception {
+        setTakeover(0);
+        await().atMost(Duration.ofMinutes(1)).until(() -> run.status().state() == DriverState.STOPPED);
+        injectFault("slow start");
+        setTakeover(7);
+        awaitCalls("stop 0", "start 7 after n2");
+
+        run.close();
+
+        assertEquals(List.of("stop 0", "start 7 after n2", "stop 7"), calls);
+    }
+
+    @Test
+    void handoverWaitsForTheStopDuringClose() throws Exception {
+        setTakeover(7);
+        awaitCalls("start 7 after n2");
+        injectFault("slow stop");
+        newDaemonThread(run::close).start();
+        awaitCalls("start 7 after n2", "stop 7");
+
+        Thread.currentThread().interrupt();
+        try {
+            assertThrows(InterruptedException.class, run::awaitStop);
+        } finally {
+            Thread.interrupted();
+        }
     }
 
     private void awaitCalls(String... expected) {
