@@ -43,7 +43,7 @@ class PageContentTest {
                 "failover/leadership/DriverProblems.java",
                 "failover/leadership/LastRuns.java",
                 "failover/leadership/VacantLeaderships.java",
-                "failover/packages/PackageSection.java",
+                "failover/packages/PackageProblems.java",
                 "monitoring/registry/ServiceSection.java",
                 "monitoring/registry/ReachabilityProblems.java",
                 "node/NodeAssembly.java")) {

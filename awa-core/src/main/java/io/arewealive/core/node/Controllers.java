@@ -4,6 +4,7 @@ import io.arewealive.StartException;
 import io.arewealive.ask.Questions;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.IpPrefix;
+import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.failover.hook.ScriptDriver;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
@@ -28,11 +29,13 @@ import io.arewealive.failover.Driver;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Assembles the active components of a node: leader election, failover packages, service monitoring, actions, checks and workers. */
 final class Controllers {
@@ -121,20 +124,37 @@ final class Controllers {
      * Starts what the configuration contains: the candidacy for master, failover packages and drivers.
      *
      * @param markerDirectory directory for the marker files of the shell process that stops packages
+     * @param starts the starts of this data directory
      */
-    void start(Path markerDirectory) {
+    void start(Path markerDirectory, IncarnationHistory starts) {
         if (config.setting("awa.master").filter("true"::equals).isPresent()
                 && !config.identity().witness()) {
             leaderships.leadership(LeadershipStatus.MASTER);
         }
-        var place = new PackageController.Place(
-                config.setting("awa.packages").map(Path::of),
-                IpPrefix.list(config.setting("awa.packages.networks").orElse("")),
-                markerDirectory);
-        if (place.scripts().isPresent() || !place.networks().isEmpty()) {
-            packages = Optional.of(closing.add(new PackageController(threads, place, leaderships, exec, context)));
+        if (runsPackages(config)) {
+            var place = new PackageController.Place(
+                    config.setting("awa.packages").map(Path::of), packageNetworks(config), markerDirectory);
+            packages = Optional.of(closing.add(
+                    new PackageController(threads, place, leaderships, exec, context, starts.numbers()::contains)));
         }
         DriverSettings.of(config).forEach(this::addDriver);
+    }
+
+    static boolean runsPackages(AwaConfig config) {
+        return config.setting("awa.packages").isPresent()
+                || !packageNetworks(config).isEmpty();
+    }
+
+    private static List<IpPrefix> packageNetworks(AwaConfig config) {
+        return IpPrefix.list(config.setting("awa.packages.networks").orElse(""));
+    }
+
+    /** Returns the problems of packages and hooks that only this node knows. */
+    List<Problem> problems() {
+        return Stream.concat(
+                        packages.stream().flatMap(each -> each.problems().stream()),
+                        leaderships.driverProblems().stream())
+                .toList();
     }
 
     private void addDriver(DriverSettings settings) {

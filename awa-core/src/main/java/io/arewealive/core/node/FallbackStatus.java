@@ -46,7 +46,8 @@ final class FallbackStatus {
                 0,
                 0,
                 new NodeSnapshot.Keys(new KvState(), 0, new Freshness()),
-                new NodeSnapshot.LogSummary(LogStatus.nothing(self.name()), 0, 0));
+                new NodeSnapshot.LogSummary(LogStatus.nothing(self.name()), 0, 0),
+                Map.of());
     }
 
     /** Returns the last snapshot with the node's participation removed and the failure reported as a problem. */
@@ -86,6 +87,7 @@ final class FallbackStatus {
                 last.lastClusterEvent(),
                 last.lastLocalEvent(),
                 last.keys(),
-                last.log());
+                last.log(),
+                last.packageHosts());
     }
 }

@@ -64,6 +64,7 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel) {
                                 config.place().snapshots().bytes(),
                                 HeapCheck.ofProcess().maxLogBytes())),
                 HeapCheck.ofProcess().maxStoreBytes(),
+                Controllers.runsPackages(config),
                 EngineTimings.tuning(config, Map.of()),
                 settings -> EngineTimings.tuning(
                         ClusterSettings.apply(config, settings), ClusterSettings.overridden(config, settings)));

@@ -291,6 +291,7 @@ final class NodeAssembly {
         });
         var resources = new Controllers.Resources(exec, events, requests, statusAssembler::status, data.path());
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
+        statusAssembler.setLocalProblems(controllers::problems);
         statusAssembler.setSources(controllers.leaderships()::drivers, controllers.leaderships()::scheduleConflicts);
         onSnapshot = () -> {
             controllers.snapshotChanged();
@@ -340,7 +341,7 @@ final class NodeAssembly {
                         data.path()),
                 plan.failFast(),
                 closeSequence);
-        controllers.start(markerDirectory(data));
+        controllers.start(markerDirectory(data), data.identity().starts());
         receiver.onExitNotice(secret -> controllers.processEnded(CrashNotifier.digestOf(secret)));
         closeSequence.add(managementInterfaces::closeBeforeStop);
         managementInterfaces.open(awa, config, plan, keys.map(present -> present::serverWithoutClientKey));

@@ -1,12 +1,12 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.leadership.DriverProblems;
 import io.arewealive.core.failover.leadership.LastRuns;
 import io.arewealive.core.failover.leadership.LeadershipView;
 import io.arewealive.core.failover.leadership.NextRuns;
 import io.arewealive.core.failover.leadership.VacantLeaderships;
 import io.arewealive.core.failover.packages.ColocatedPackages;
+import io.arewealive.core.failover.packages.PackageProblems;
 import io.arewealive.core.failover.packages.PackageSection;
 import io.arewealive.core.monitoring.handler.WorkerProgress;
 import io.arewealive.core.monitoring.registry.ServiceSection;
@@ -48,6 +48,7 @@ final class StatusAssembler {
     private final NextRuns nextRuns = new NextRuns();
     private final HeapCheck heap = HeapCheck.ofProcess();
     private final Map<String, List<Problem>> byInterface = new ConcurrentHashMap<>();
+    private volatile Supplier<List<Problem>> localProblems = List::of;
     private volatile Supplier<List<DriverStatus>> drivers = List::of;
     private volatile Supplier<Map<String, String>> scheduleConflicts = Map::of;
     private volatile AssembledStatus last = new AssembledStatus(null, List.of(), null);
@@ -76,6 +77,11 @@ final class StatusAssembler {
     void setSources(Supplier<List<DriverStatus>> source, Supplier<Map<String, String>> conflicts) {
         drivers = source;
         scheduleConflicts = conflicts;
+    }
+
+    /** Sets the source of the problems of the packages and hooks on this node. */
+    void setLocalProblems(Supplier<List<Problem>> source) {
+        localProblems = source;
     }
 
     void setProblems(String who, List<Problem> problems) {
@@ -125,12 +131,12 @@ final class StatusAssembler {
         List<LeadershipStatus> leaderships = ColocatedPackages.next(now, leadershipView.withNext(status));
         added.addAll(VacantLeaderships.problems(status, leaderships, PackageSection::isOfPackage));
         List<DriverStatus> driverStatuses = drivers.get();
-        added.addAll(DriverProblems.of(driverStatuses));
+        added.addAll(localProblems.get());
         List<ScheduleStatus> schedules = nextRuns.addTo(LastRuns.seen(leadershipView.schedules(), status));
         added.addAll(LastRuns.problems(schedules));
         added.addAll(LastRuns.conflicts(scheduleConflicts.get()));
         List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
-        added.addAll(PackageSection.problems(packages, now, status));
+        added.addAll(PackageProblems.of(packages, now, status));
         added.addAll(WorkerProgress.problems(now));
         Sections withServices = services.addTo(status.sections(), now, status);
         added.addAll(services.problems(withServices, status.quorum()));

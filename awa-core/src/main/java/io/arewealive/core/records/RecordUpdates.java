@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Writes changes that are based on the current records. If another client has changed one of them in the meantime, the change is computed
@@ -52,7 +53,17 @@ public final class RecordUpdates {
             return writes.size() <= KvWrite.All.MOST;
         }
 
-        private Command firstTransaction() {
+        /** Returns a change that consists of this one and another. */
+        public Change and(Change other) {
+            return new Change(
+                    Stream.concat(writes.stream(), other.writes.stream())
+                            .distinct()
+                            .toList(),
+                    Stream.concat(events.stream(), other.events.stream()).toList());
+        }
+
+        /** Returns the command for as much of this change as one transaction can contain. */
+        public Command firstTransaction() {
             var first = new KvWrite.All(writes.subList(0, Math.min(writes.size(), KvWrite.All.MOST)));
             return events.isEmpty()
                     ? new Command.Write(first)

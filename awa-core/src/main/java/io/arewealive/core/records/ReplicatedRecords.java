@@ -7,6 +7,7 @@ import io.arewealive.kv.KvChanges;
 import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvKeys;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ public final class ReplicatedRecords {
 
     private final Supplier<KvView> store;
     private final KeyHistory history;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     // guarded by this
     private final RecordCache cache = new RecordCache();
@@ -33,9 +35,10 @@ public final class ReplicatedRecords {
         this.history = history;
     }
 
-    /** Sets a callback for changes. Called on the thread of the event loop; must return immediately. */
-    public void setListener(Runnable listener) {
-        history.setOwnKeyListener(listener);
+    /** Adds a callback for changes. Called on the thread of the event loop; must return immediately. */
+    public void addListener(Runnable listener) {
+        listeners.add(listener);
+        history.setOwnKeyListener(() -> listeners.forEach(Runnable::run));
     }
 
     /** Returns the current records; the same object as before if none has changed. Never waits for the network or for a disk. */

@@ -4,15 +4,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +37,7 @@ class RollingUpgradeIT {
     @TempDir
     private static Path releases;
 
-    private static String earlier;
+    private static EarlierRelease earlier;
 
     @TempDir
     private Path home;
@@ -50,12 +47,7 @@ class RollingUpgradeIT {
 
     @BeforeAll
     static void build() throws Exception {
-        earlier = System.getProperty("test.earlier", "");
-        if (earlier.isEmpty()) {
-            run(new File("..").getCanonicalFile(), "git archive " + COMMIT + " | tar x -C " + releases);
-            run(releases.toFile(), "mvn -B -q package -DskipTests -Dcyclonedx.skip -pl awa-standalone -am");
-            earlier = releases.resolve("awa-standalone/target/awa/bin/awa").toString();
-        }
+        earlier = EarlierRelease.build(COMMIT, releases);
     }
 
     @ParameterizedTest
@@ -69,7 +61,7 @@ class RollingUpgradeIT {
                 if (tls) {
                     createKeys(box);
                 }
-                startEarlier(box);
+                earlier.start(box, boxes.get(0));
             }
             awaitAllOnline();
 
@@ -99,34 +91,18 @@ class RollingUpgradeIT {
             Box box = boxes.get(i % NODES);
             String[] command = {"kv", "set", "app/" + written, "value " + written};
             await().atMost(Box.LONGEST).until(() -> {
-                Box.Result result = written % 2 == 0 ? box.awa(command) : byEarlier(box, command);
+                Box.Result result = written % 2 == 0 ? box.awa(command) : earlier.awa(box, command);
                 assertTrue(result.code() == 0 || RETRYABLE.contains(result.code()), result::toString);
                 return result.code() == 0;
             });
         }
     }
 
-    private static Box.Result byEarlier(Box box, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(earlier));
-        command.addAll(List.of(arguments));
-        return Launcher.run(box.directory(), command);
-    }
-
-    private void startEarlier(Box box) {
-        Box first = boxes.get(0);
-        List<String> program = List.of("sh", "-c", "shift; exec \"$0\" \"$@\"", earlier);
-        if (box.equals(first)) {
-            box.startBy(program, "--first").awaitServing();
-        } else {
-            box.startBy(program, "--join", first.address()).awaitServing();
-        }
-    }
-
     private void createKeys(Box box) throws IOException {
         Box first = boxes.get(0);
         Box.Result made = box.equals(first)
-                ? byEarlier(box, "init", "--cluster", "orders", "--name", box.name(), "--host", "127.0.0.1")
-                : byEarlier(
+                ? earlier.awa(box, "init", "--cluster", "orders", "--name", box.name(), "--host", "127.0.0.1")
+                : earlier.awa(
                         box,
                         "init",
                         "--from",
@@ -146,15 +122,5 @@ class RollingUpgradeIT {
             await().atMost(Box.LONGEST)
                     .until(() -> box.status().getJsonObject("summary").getInt("online") == NODES);
         }
-    }
-
-    private static void run(File directory, String line) throws Exception {
-        Process process = new ProcessBuilder("sh", "-ec", line)
-                .directory(directory)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        CompletableFuture<Process> ended = process.onExit();
-        assertEquals(0, ended.get(10, TimeUnit.MINUTES).exitValue(), line);
     }
 }

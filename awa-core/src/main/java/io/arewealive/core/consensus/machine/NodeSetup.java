@@ -2,12 +2,14 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
+import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -24,6 +26,7 @@ import java.util.function.Function;
  * @param seedSettings cluster-wide settings from this node's own configuration; used only when the cluster is bootstrapped
  * @param snapshots when a snapshot is due
  * @param storeRoom the size of the key-value store that the heap of this process can hold, in bytes
+ * @param runsPackages whether this node is set up to run failover packages
  * @param tuning used until the settings of the cluster are known
  * @param underCluster computes the tuning from the settings of the cluster; must depend on nothing else
  */
@@ -39,6 +42,7 @@ public record NodeSetup(
         Map<String, String> seedSettings,
         Snapshots snapshots,
         long storeRoom,
+        boolean runsPackages,
         Tuning tuning,
         Function<Map<String, String>, Tuning> underCluster) {
 
@@ -51,6 +55,10 @@ public record NodeSetup(
     /** Returns the number of the current start. */
     long incarnation() {
         return starts.last();
+    }
+
+    Platform platform() {
+        return runsPackages ? new Platform(Platform.CURRENT.java(), OptionalLong.of(incarnation())) : Platform.CURRENT;
     }
 
     /** Returns the command that recovers this node without the other voters. */
@@ -125,6 +133,7 @@ public record NodeSetup(
                 seedSettings,
                 snapshots,
                 storeRoom,
+                runsPackages,
                 tuning,
                 underCluster);
     }

@@ -2,8 +2,11 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Publishes the snapshot that other threads read. Called from the node's loop only. */
 final class SnapshotPublisher {
@@ -50,6 +53,16 @@ final class SnapshotPublisher {
                 context.localEvents.last(),
                 new NodeSnapshot.Keys(
                         context.state.kv(), context.state.replicatedSettings().kvMaxBytes(), context.freshness),
-                log);
+                log,
+                packageHosts());
+    }
+
+    private Map<NodeId, Long> packageHosts() {
+        Map<NodeId, Long> hosts = new HashMap<>();
+        if (context.setup.runsPackages()) { // no other node needs them
+            context.facts.forEach(
+                    (node, facts) -> facts.platform().packageHost().ifPresent(each -> hosts.put(node, each)));
+        }
+        return hosts;
     }
 }

@@ -5,7 +5,6 @@ import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.liveness.Transition;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.NodeFacts;
-import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import java.time.Duration;
@@ -211,6 +210,6 @@ final class StatusPolling {
                 context.now.wallMillis(),
                 context.setup.storeRoom(),
                 context.tieBreaker,
-                Platform.CURRENT);
+                context.setup.platform());
     }
 }

@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.step;
 import io.arewealive.core.consensus.keyvalue.KvView;
 import io.arewealive.core.consensus.nodetable.TableView;
 import io.arewealive.log.LogStatus;
+import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param lastLocalEvent the number of the latest local event
  * @param keys the key-value store
  * @param log the replicated log
+ * @param packageHosts the last known incarnations of the other nodes that are set up to run failover packages
  */
 public record NodeSnapshot(
         ClusterStatus status,
@@ -29,7 +31,8 @@ public record NodeSnapshot(
         long lastClusterEvent,
         long lastLocalEvent,
         Keys keys,
-        LogSummary log) {
+        LogSummary log,
+        Map<NodeId, Long> packageHosts) {
 
     /**
      * The replicated log.
@@ -49,8 +52,9 @@ public record NodeSnapshot(
      */
     public record Keys(KvView view, long maxBytes, Freshness freshness) {}
 
-    /** Copies the map. */
+    /** Copies the maps. */
     public NodeSnapshot {
         settings = Map.copyOf(settings);
+        packageHosts = Map.copyOf(packageHosts);
     }
 }

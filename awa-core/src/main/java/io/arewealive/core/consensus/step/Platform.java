@@ -3,30 +3,36 @@ package io.arewealive.core.consensus.step;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What a node reports about the platform it runs on. Each component is empty if the node runs an earlier version, which does not report it.
  * New components are added at the end, of the binary form as well.
  *
  * @param java the version of Java
+ * @param packageHost its incarnation, if it is set up to run failover packages. Other nodes then wait for its probes
  */
-public record Platform(Optional<String> java) {
+public record Platform(Optional<String> java, OptionalLong packageHost) {
 
     /** The platform of a node that does not report any. */
-    public static final Platform UNKNOWN = new Platform(Optional.empty());
+    public static final Platform UNKNOWN = new Platform(Optional.empty(), OptionalLong.empty());
 
     /** The platform of this process. */
-    public static final Platform CURRENT = new Platform(Optional.of(System.getProperty("java.version", "")));
+    public static final Platform CURRENT =
+            new Platform(Optional.of(System.getProperty("java.version", "")), OptionalLong.empty());
 
     private static final int MAX_TEXT = 64;
 
     void write(WireWriter out) {
         write(out, java);
+        out.bool(packageHost.isPresent());
+        packageHost.ifPresent(out::i64);
     }
 
     /** Reads as many components as the message contains. */
     static Platform read(WireReader in) {
-        return new Platform(readText(in));
+        return new Platform(
+                readText(in), in.remaining() > 0 && in.bool() ? OptionalLong.of(in.i64()) : OptionalLong.empty());
     }
 
     private static void write(WireWriter out, Optional<String> text) {

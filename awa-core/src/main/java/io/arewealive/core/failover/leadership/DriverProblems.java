@@ -1,32 +1,45 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.failover.DriverStatus;
+import io.arewealive.failover.DriverStatus.DriverState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
-import java.util.List;
+import java.util.Optional;
 
 /** Reports the problems of drivers. */
-public final class DriverProblems {
-
+final class DriverProblems {
     private DriverProblems() {}
 
-    /** Returns the problems to report to operators. */
-    public static List<Problem> of(List<DriverStatus> drivers) {
-        return drivers.stream()
-                .filter(driver -> driver.problem().isPresent())
-                .map(driver -> problem(driver, driver.problem().get()))
-                .toList();
+    /**
+     * Returns the problem of the last call.
+     *
+     * @param isWork whether the driver starts something, as opposed to only reporting the leader
+     */
+    static Optional<Problem> of(DriverStatus driver, boolean isWork) {
+        String what = isStop(driver)
+                ? "it could not be stopped, and what it started may still be running: "
+                : "it could not be started: ";
+        return driver.problem()
+                .map(why -> new Problem(
+                        isWork && isStop(driver) ? Severity.CRITICAL : Severity.WARNING,
+                        "driver " + driver.name(),
+                        what + why,
+                        "fix the cause; the call is retried automatically"));
     }
 
-    private static Problem problem(DriverStatus driver, String why) {
-        String subject = "driver " + driver.name();
-        if (why.equals(RemoteHookSession.NOT_POLLING)) {
-            return new Problem(Severity.WARNING, subject, why, "run awa driver there again");
-        }
-        String what = switch (driver.state()) {
-            case STARTING, STARTED -> "it could not be started: ";
-            case STOPPING, STOPPED -> "it could not be stopped, and what it started may still be running: ";
-        };
-        return new Problem(Severity.WARNING, subject, what + why, "fix the cause; the call is retried automatically");
+    /** Returns the problem of a driver in another process. */
+    static Optional<Problem> of(RemoteHookSession session) {
+        DriverStatus driver = session.status();
+        return session.hasStoppedPolling()
+                ? Optional.of(new Problem(
+                        Severity.WARNING,
+                        "driver " + driver.name(),
+                        RemoteHookSession.NOT_POLLING,
+                        "run awa driver there again"))
+                : of(driver, true);
+    }
+
+    private static boolean isStop(DriverStatus driver) {
+        return driver.state() == DriverState.STOPPING || driver.state() == DriverState.STOPPED;
     }
 }

@@ -9,6 +9,7 @@ import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.LeadershipListener;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.part.Registration;
+import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,7 @@ final class Drivers {
     private final LeadershipController controller;
     private final Threads threads;
     private final ControllerContext context;
+    private final DriverAlerts alerts;
     private final Map<String, DriverRun> localDrivers = new ConcurrentSkipListMap<>();
     private final Map<String, RemoteHookSession> attended = new ConcurrentSkipListMap<>();
 
@@ -48,6 +50,7 @@ final class Drivers {
         this.controller = controller;
         this.threads = threads;
         this.context = context;
+        this.alerts = new DriverAlerts(context);
     }
 
     /** Records that the application also uses this leadership. */
@@ -172,8 +175,24 @@ final class Drivers {
                 .toList();
     }
 
-    /** Stops the drivers of this process. */
+    /** Returns the problems of all drivers. */
+    List<Problem> problems() {
+        return Stream.concat(
+                        localDrivers.values().stream().map(run -> DriverProblems.of(run.status(), !run.onlyTells())),
+                        attended.values().stream().map(DriverProblems::of))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Publishes an alert for each driver whose stop has begun to fail. Returns immediately. */
+    void raiseAlerts() {
+        alerts.update(problems());
+    }
+
+    /** Stops the drivers of this process, all at the same time. */
     void close() {
+        localDrivers.values().forEach(run -> run.tell(Optional.empty()));
         localDrivers.values().forEach(DriverRun::close);
+        raiseAlerts();
     }
 }

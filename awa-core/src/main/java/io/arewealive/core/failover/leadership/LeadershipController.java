@@ -5,7 +5,6 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
-import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.Decision;
 import io.arewealive.core.failover.rules.DueTimes;
@@ -28,6 +27,7 @@ import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.part.Registration;
+import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -109,7 +109,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
                         () -> schedules.ended(name, how, why, context.wall().get())));
         this.drivers = new Drivers(this, threads, context);
         this.thread = threads.restarting("awa-leadership-" + threads.node(), this::run);
-        context.records().setListener(() -> LockSupport.unpark(thread));
+        context.records().addListener(() -> LockSupport.unpark(thread));
     }
 
     /** Returns the name under which the controller of a node writes to the store. */
@@ -151,6 +151,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
     /** Called on the event loop's thread when a new snapshot of the node has been published. */
     public void snapshotChanged() {
+        drivers.raiseAlerts();
         if (waitsForTurn) {
             LockSupport.unpark(thread);
         }
@@ -301,17 +302,14 @@ public final class LeadershipController implements Failover, AutoCloseable {
         });
     }
 
-    /** Returns the fencing token of the holder, if this is the digest of its exit proof. */
-    public Optional<Long> findToken(String leadership, String seal) {
-        return Optional.ofNullable(leadershipStates.get(leadership))
-                .flatMap(LeadershipState::held)
-                .filter(held -> held.holder().exitProofDigest().equals(seal))
-                .map(HeldLease::lease);
-    }
-
     /** Returns all leaderships known to this node, by name. */
     public SortedMap<String, LeadershipState> leadershipStates() {
         return leadershipStates;
+    }
+
+    /** Returns the problems of the drivers that this node serves. */
+    public List<Problem> driverProblems() {
+        return drivers.problems();
     }
 
     /** Returns the status of the drivers that this node serves, sorted by name. */

@@ -6,6 +6,7 @@ import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.ClusterSnapshot.StoredRun;
 import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.failover.rules.LeadershipEnd;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordSnapshot.Replaced;
 import io.arewealive.core.records.StoredRecord;
@@ -84,24 +85,30 @@ public record LeadershipStates(
     private static Optional<FormerHolder> former(String leadership, Replaced replaced) {
         return LeadershipRecords.HOLDERS
                 .find(leadership, replaced.entry().value())
-                .map(holder -> new FormerHolder(holder.node(), holder.name(), reason(holder, replaced.change())));
+                .map(holder -> former(holder, replaced.change()));
     }
 
-    private static String reason(LeaderRecord holder, KvChange change) {
-        if (change.value().isPresent()) {
-            return FormerHolder.PROCESS_ENDED; // a holder is replaced directly only after its process has ended
-        }
-        return switch (change.cause()) {
-            case LEASE_EXPIRED -> FormerHolder.LEASE_EXPIRED;
-            case SET, UNSET, LEASE_REVOKED ->
-                change.author().equals(KvKeys.ownAuthor(holder.name()))
-                        ? holder.end().orElse("it resigned")
-                        : deletedBy(change.author());
+    private static FormerHolder former(LeaderRecord holder, KvChange change) {
+        LeadershipEnd end = end(holder, change);
+        String reason = switch (end) {
+            case RELEASED -> holder.end().orElse(end.text());
+            case REVOKED -> end.text() + " by " + change.author();
+            case LEASE_EXPIRED, PROCESS_ENDED -> end.text();
         };
+        return new FormerHolder(holder.node(), holder.name(), end, reason);
     }
 
-    /** Controllers of other nodes delete the record of a holder only after its process has ended. */
-    private static String deletedBy(String author) {
-        return KvKeys.isOwnAuthor(author) ? FormerHolder.PROCESS_ENDED : "revoked by " + author;
+    /** Other nodes replace or delete the record of a holder only after its process has ended. */
+    private static LeadershipEnd end(LeaderRecord holder, KvChange change) {
+        if (change.value().isPresent()) {
+            return LeadershipEnd.PROCESS_ENDED;
+        }
+        if (change.cause() == KvChange.Cause.LEASE_EXPIRED) {
+            return LeadershipEnd.LEASE_EXPIRED;
+        }
+        if (change.author().equals(KvKeys.ownAuthor(holder.name()))) {
+            return LeadershipEnd.RELEASED;
+        }
+        return KvKeys.isOwnAuthor(change.author()) ? LeadershipEnd.PROCESS_ENDED : LeadershipEnd.REVOKED;
     }
 }

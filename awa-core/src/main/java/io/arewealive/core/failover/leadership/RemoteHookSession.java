@@ -85,7 +85,7 @@ final class RemoteHookSession implements StoppableListener {
         return !isStopped && (nanos.getAsLong() - grantedUntilNanos < 0 || !hasStoppedPolling());
     }
 
-    private boolean hasStoppedPolling() {
+    synchronized boolean hasStoppedPolling() {
         return nanos.getAsLong() - lastRequestNanos > POLL_TIMEOUT.toNanos();
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,11 @@ import java.util.stream.Stream;
  */
 public final class ReservedKeys {
 
+    /** The directory below {@code awa/} that records on which nodes packages may run. */
+    public static final String PACKAGE_PRESENCES = "presence/";
+
     private static final List<String> PREFIXES = List.of(
+            KvKeys.OWN + PACKAGE_PRESENCES,
             LeadershipRecords.HOLDERS.prefix(),
             LeadershipRecords.CANDIDATES.prefix(),
             LeadershipRecords.LOCKS.prefix(),

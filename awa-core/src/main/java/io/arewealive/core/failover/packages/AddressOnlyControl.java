@@ -19,4 +19,9 @@ record AddressOnlyControl(String name) implements PackageControl {
     public String stopLine(PackageToken run) {
         return "true";
     }
+
+    @Override
+    public boolean hasFence() {
+        return false;
+    }
 }

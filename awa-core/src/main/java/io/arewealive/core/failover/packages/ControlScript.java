@@ -70,6 +70,11 @@ record ControlScript(String name, Path file, String node, Map<String, String> li
     }
 
     @Override
+    public boolean hasFence() {
+        return lines.isEmpty() || lines.containsKey(ControlFile.FENCE);
+    }
+
+    @Override
     public String stopLine(PackageToken run) {
         return "cd " + quoted(Path.of("").toAbsolutePath().toString()) + " 2>/dev/null; export AWA_PACKAGE="
                 + quoted(name)

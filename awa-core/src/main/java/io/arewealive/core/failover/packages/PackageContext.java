@@ -2,17 +2,30 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.leadership.ControllerContext;
+import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.process.NodeExec;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * The services that all packages of this node share.
  *
- * @param supervisor gives access to the shell that stops packages
- * @param localPackages the packages that run on this node
+ * @param supervisors returns the shell that stops packages with a definition
+ * @param isOwnIncarnation see {@link LocalNode#isOwnIncarnation}
+ * @param runs see {@link LocalNode#runs}
+ * @param wakeUp has the rules evaluated soon
  */
 record PackageContext(
         Threads threads,
-        StopSupervisorClient supervisor,
         NodeExec exec,
-        ControllerContext controllerContext,
-        LocalPackages localPackages) {}
+        ControllerContext node,
+        LeadershipController leaderships,
+        Function<PackageDefinition, StopSupervisorClient> supervisors,
+        FormerSupervisors formerSupervisors,
+        FinalReports finalReports,
+        LongPredicate isOwnIncarnation,
+        Predicate<String> runs,
+        BooleanSupplier isClosing,
+        Runnable wakeUp) {}

@@ -9,6 +9,9 @@ interface PackageControl {
 
     String name();
 
+    /** Returns whether there is a command {@code fence}. Every script counts as having one. */
+    boolean hasFence();
+
     /**
      * Runs a command and waits until it ends.
      *

@@ -60,7 +60,7 @@ record PackageEvents(PackageReport report, List<ClusterEventDraft> notices) {
                         severity(last.state()),
                         name,
                         message,
-                        details(last, Optional.empty(), true))));
+                        details(last.state(), last.node(), Optional.empty(), true))));
     }
 
     private static ClusterEventDraft notice(String name, PackageReport said, Optional<String> before, boolean runs) {
@@ -69,15 +69,19 @@ record PackageEvents(PackageReport report, List<ClusterEventDraft> notices) {
                 + from.map(node -> ", after " + node).orElse("")
                 + said.problem().map(problem -> ": " + problem).orElse("");
         return new ClusterEventDraft(
-                EventType.PACKAGE, severity(said.state()), name, message, details(said, from, runs));
+                EventType.PACKAGE,
+                severity(said.state()),
+                name,
+                message,
+                details(said.state(), said.node(), from, runs));
     }
 
-    private static Map<String, String> details(PackageReport said, Optional<String> before, boolean runs) {
+    static Map<String, String> details(PackageState state, String node, Optional<String> before, boolean runs) {
         Map<String, String> details = new TreeMap<>();
-        details.put("state", Words.of(said.state()));
-        details.put("node", said.node());
+        details.put("state", Words.of(state));
+        details.put("node", node);
         details.put("wanted", runs ? "run" : "stop");
-        before.ifPresent(node -> details.put("before", node));
+        before.ifPresent(former -> details.put("before", former));
         return details;
     }
 

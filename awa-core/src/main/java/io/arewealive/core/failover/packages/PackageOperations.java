@@ -2,18 +2,17 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.failover.PackageChange;
-import io.arewealive.failover.PackageStatus;
-import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.Node;
+import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
-import io.arewealive.status.Section;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
     /** Returns the records to write for a request. */
     public Change change(PackageChange request) {
         String name = request.name();
-        PackageStatus current = requirePackage(name);
+        requirePackage(name);
         DesiredPackageState desired = PackageRecords.desiredState(name, records);
         return switch (request.operation()) {
             case RUN -> write(name, desired.running(true));
@@ -46,23 +45,20 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                 write(
                         name,
                         desired.unbanned(findNode(request).orElse(request.node().orElseThrow())));
-            case MOVE -> move(request, current, desired);
+            case MOVE -> move(request, desired);
             case DELETE -> delete(name, request.force());
         };
     }
 
-    private Change write(String name, DesiredPackageState desired, KvWrite... further) {
-        List<KvWrite> writes = new ArrayList<>(List.of(further));
-        writes.add(PackageRecords.DESIRED_STATES.writeAt(
+    private Change write(String name, DesiredPackageState desired) {
+        return new Change(PackageRecords.DESIRED_STATES.writeAt(
                 records.revision(PackageRecords.DESIRED_STATES, name), name, desired));
-        return new Change(writes, List.of());
     }
 
-    private PackageStatus requirePackage(String name) {
-        return status.sections().of(Section.PACKAGES).stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> noPackage(name));
+    private void requirePackage(String name) {
+        if (!PackageRecords.names(records).contains(name)) {
+            throw noPackage(name);
+        }
     }
 
     private static RejectedException noPackage(String name) {
@@ -85,7 +81,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                         + request.node().orElseThrow() + "\"; list all with: awa node list"));
     }
 
-    private Change move(PackageChange request, PackageStatus current, DesiredPackageState desired) {
+    private Change move(PackageChange request, DesiredPackageState desired) {
         String name = request.name();
         String leading = new PackageRelations(PackageRecords.definitions(records))
                 .group(name).stream()
@@ -99,47 +95,67 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                     + request.node().orElseThrow());
         }
         DesiredPackageState moved = desired.movedTo(requireNode(request));
-        boolean isBlocked = current.state() == PackageState.BLOCKED;
-        boolean isNodeOnline = status.nodes().stream()
-                .anyMatch(node ->
-                        current.node().filter(node.name()::equals).isPresent() && node.state() == NodeState.ONLINE);
+        var view = new PackageView(name, records, status, now);
+        Optional<HeldLease> absentHolder =
+                view.held().filter(held -> !isOnline(view, held.holder().node()));
         if (!request.force()) {
-            if (isBlocked || (current.token().isPresent() && !isNodeOnline)) {
-                throw new RejectedException("it cannot be verified that " + name + " is stopped on "
-                        + current.node().orElse("its node")
-                        + "; make sure that it is, then repeat the command with --force");
-            }
+            view.obstacle()
+                    .map(view::nameOf)
+                    .or(() -> absentHolder.map(held -> held.holder().name()))
+                    .ifPresent(node -> {
+                        throw unverified(name, node);
+                    });
             return write(name, moved);
         }
-        if (isNodeOnline && !isBlocked && current.token().isPresent()) {
-            throw new RejectedException(current.node().orElseThrow()
+        // A node that is online and has no problem reports by itself.
+        List<Presence> cleared = view.presences()
+                .filter(each -> each.mayRun() && (each.problem().isPresent() || !isOnline(view, each.node())))
+                .toList();
+        if (cleared.isEmpty() && absentHolder.isEmpty() && view.held().isPresent()) {
+            throw new RejectedException(view.held().orElseThrow().holder().name()
                     + " holds the package and is online: it transfers the package itself, without --force");
         }
-        List<KvWrite> release = new ArrayList<>();
-        current.token().ifPresent(token -> release.add(new KvWrite.Revoke(token)));
-        if (isBlocked) {
-            release.add(new KvWrite.Unset(PackageRecords.REPORTS.key(name)));
+        Change change = view.held()
+                .filter(any -> absentHolder.isPresent() || cleared.stream().anyMatch(view::hasLease))
+                .map(held -> new Change(new KvWrite.Revoke(held.lease())))
+                .orElseGet(Change::new);
+        for (Presence each : cleared) {
+            change = change.and(new PackageWrites(view).presence(each.declaredStopped(isOnline(view, each.node()))));
         }
-        return write(name, moved, release.toArray(new KvWrite[0]));
+        return change.and(write(name, moved));
+    }
+
+    private static boolean isOnline(PackageView view, NodeId node) {
+        return view.row(node).filter(row -> row.state() == NodeState.ONLINE).isPresent();
+    }
+
+    private static RejectedException unverified(String name, String node) {
+        return new RejectedException("it cannot be verified that " + name + " is stopped on " + node
+                + "; make sure that it is, then repeat the command with --force");
     }
 
     private Change delete(String name, boolean force) {
         String leadership = PackageController.LEADERSHIP + name;
-        if (!force && LeadershipController.tokenOf(leadership, records) != 0) {
+        var view = new PackageView(name, records, status, now);
+        List<KvWrite> writes = new ArrayList<>();
+        if (force) { // the lease of a frozen package would block a new package of this name
+            view.held()
+                    .filter(held -> view.isLost(held.holder().node()))
+                    .ifPresent(held -> writes.add(new KvWrite.Revoke(held.lease())));
+        } else if (view.obstacle().isPresent()) {
+            throw unverified(name, view.nameOf(view.obstacle().orElseThrow()));
+        } else if (LeadershipController.tokenOf(leadership, records) != 0
+                || view.unconfirmed().findAny().isPresent()) {
             throw new RejectedException("package \"" + name + "\" is not stopped yet; stop it with awa package stop "
                     + name + ", and delete it when it is halted");
+        } else {
+            writes.add(new KvWrite.RequireRevision(LeadershipController.holderKey(leadership), 0));
         }
-        List<KvWrite> writes = new ArrayList<>();
+        PresenceRecords.read(name, records).keySet().forEach(node -> writes.add(new PackageWrites(view).delete(node)));
         for (var type : List.of(PackageRecords.DEFINITIONS, PackageRecords.DESIRED_STATES, PackageRecords.REPORTS)) {
             if (records.revision(type, name) != 0) {
                 writes.add(new KvWrite.Unset(type.key(name)));
             }
-        }
-        if (writes.isEmpty()) {
-            throw noPackage(name); // deleted by another client since the status was read
-        }
-        if (!force) {
-            writes.add(0, new KvWrite.RequireRevision(LeadershipController.holderKey(leadership), 0));
         }
         return new Change(writes, List.of());
     }

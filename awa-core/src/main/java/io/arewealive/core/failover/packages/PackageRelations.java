@@ -2,6 +2,7 @@ package io.arewealive.core.failover.packages;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -99,6 +100,26 @@ public final class PackageRelations {
                         .max(Duration::compareTo)
                         .orElse(Duration.ZERO)
                 : Duration.ZERO;
+    }
+
+    /**
+     * Returns how long the stop of a package waits for others on its node, so that other nodes must wait that much longer. Addresses alone do
+     * not wait: they expire with the lease.
+     */
+    Duration stopDelay(String name) {
+        return plan(name).scripted() ? longestWait(name) : Duration.ZERO;
+    }
+
+    /** Returns the packages that stop before this one, directly or indirectly. */
+    SortedSet<String> allFollowers(String name) {
+        SortedSet<String> all = new TreeSet<>(Set.of(name));
+        for (String each : order) {
+            if (!Collections.disjoint(predecessors(each), all)) {
+                all.add(each);
+            }
+        }
+        all.remove(name);
+        return all;
     }
 
     /** Returns the packages that run on the same node, including this one. The first of them chooses the node. */

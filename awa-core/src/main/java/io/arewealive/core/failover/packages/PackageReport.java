@@ -42,19 +42,9 @@ public record PackageReport(
                 state, node, token, other, why, problem, before, isMissed, stopFailureDigest, stoppedDigest);
     }
 
-    /** Returns a copy for a package that was not stopped, as far as known. */
-    PackageReport blocked(Instant now, String why) {
-        return new PackageReport(
-                PackageState.BLOCKED,
-                node,
-                token,
-                now,
-                this.why,
-                Optional.of(why),
-                before,
-                isMissed,
-                stopFailureDigest,
-                stoppedDigest);
+    /** Returns whether the node has begun a run, and has not reported its stop. */
+    boolean mayRun() {
+        return state != PackageState.WAITING && state != PackageState.HALTED && state != PackageState.FAILED;
     }
 
     /** Returns a copy for a package that was found to be stopped. */

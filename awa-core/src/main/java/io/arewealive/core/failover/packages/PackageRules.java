@@ -7,6 +7,7 @@ import io.arewealive.maintenance.MaintenanceWindow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -21,7 +22,9 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
     private static final int MOVED_PRIORITY = 2_000;
 
     private static final Duration FAILBACK_DELAY = Duration.ofSeconds(10);
-    private static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
+
+    /** How long a node does not claim a package that has failed there. */
+    static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
 
     /**
      * A reason to move a package to another node, although this one can run it.
@@ -34,9 +37,7 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
 
     /** Returns the options for the election; empty if this node should not participate. */
     Optional<LeadershipOptions> options(String name) {
-        if (isStuckElsewhere(name)) {
-            return Optional.empty();
-        }
+
         if (desiredState(name).run() && isInMaintenance(name)) { // it stays on its node, and no other node takes over
             return isHere(name) ? Optional.of(options(priority(name, packages.self()))) : Optional.empty();
         }
@@ -54,13 +55,8 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
         return new LeadershipOptions(priority, false);
     }
 
-    /** Returns whether the package is blocked on another node. */
-    private boolean isStuckElsewhere(String name) {
-        return packages.blockedOn(name).isPresent() && !isHere(name);
-    }
-
     /** Returns whether the package is in maintenance mode. */
-    boolean isInMaintenance(String name) {
+    private boolean isInMaintenance(String name) {
         return desiredState(name).restAt(packages.wall()).isPresent();
     }
 
@@ -126,7 +122,10 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
     }
 
     private boolean isHere(String name) {
-        return packages.holder(name).filter(packages.self()::equals).isPresent();
+        return packages.holder(name)
+                .filter(holder -> holder.node().equals(packages.status().viewerId())
+                        && holder.start() == packages.incarnationOf(holder.node()))
+                .isPresent();
     }
 
     /** Returns why the package should move to another node, if it should. */
@@ -208,6 +207,30 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
     boolean isNeeded(String name) {
         return relations.followers(name).stream()
                 .anyMatch(each -> packages.holder(each).isPresent());
+    }
+
+    /** Returns whether a package that must stop before this one may run on this node. */
+    boolean mayFollowerRunHere(String name) {
+        return relations.allFollowers(name).stream()
+                .anyMatch(each -> packages.view(each).mayRunHere());
+    }
+
+    /**
+     * Returns the packages for which the stop supervisor delays the stop of this one. There are none while a node of an earlier version could
+     * take over, because that would not allow for the delay.
+     */
+    Set<String> stoppedBefore(String name) {
+        Set<String> followers = relations.allFollowers(name);
+        if (followers.isEmpty()) {
+            return followers;
+        }
+        PackageView view = packages.view(name);
+        boolean hasEarlierVersion = view.candidates().stream()
+                .filter(node -> view.row(node).isPresent() && packages.incarnationOf(node) == 0)
+                .anyMatch(node -> view.presence(node)
+                        .filter(each -> each.host().incarnation() != 0)
+                        .isEmpty());
+        return hasEarlierVersion ? Set.of() : followers;
     }
 
     private PackageDefinition plan(String name) {

@@ -6,49 +6,86 @@ import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.ClusterStatus;
-import io.arewealive.status.NodeState;
-import io.arewealive.status.Problem;
-import io.arewealive.status.Severity;
-import java.time.temporal.ChronoUnit;
+import io.arewealive.status.NodeStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
-/** The status of packages according to this node's copy of the records, and their problems. */
+/** The status of packages according to this node's copy of the records. */
 public final class PackageSection {
+
+    static final String UNKNOWN_ON_LOST_NODE =
+            "its node is lost, and it is unknown whether the package still runs there";
 
     private PackageSection() {}
 
-    /** Returns the status of all defined packages, sorted by name. */
-    public static List<PackageStatus> read(RecordSnapshot records, List<LeadershipStatus> leaderships) {
+    /** Returns the status of all defined packages as their holders report it, sorted by name. */
+    static List<PackageStatus> read(RecordSnapshot records, List<LeadershipStatus> leaderships) {
         return PackageRecords.names(records).stream()
                 .map(name -> read(name, records, leaderships))
                 .toList();
     }
 
-    /**
-     * Returns the status of all defined packages. Frozen packages on lost nodes are returned as blocked, because their actual state is
-     * unknown.
-     */
+    /** Returns the status of all defined packages, including where else they may run, sorted by name. */
     public static List<PackageStatus> read(
             RecordSnapshot records, List<LeadershipStatus> leaderships, ClusterStatus status) {
         return read(records, leaderships).stream()
-                .map(each -> isStranded(each, records, status) ? stranded(each) : each)
+                .map(each -> withPresences(each, new PackageView(each.name(), records, status, status.takenAt())))
                 .toList();
     }
 
-    private static PackageStatus stranded(PackageStatus each) {
+    private static PackageStatus withPresences(PackageStatus reported, PackageView view) {
+        Optional<Presence> obstacle = view.obstacle();
+        if (obstacle.isPresent()) {
+            return withObstacle(reported, view, obstacle.get());
+        }
+        Optional<String> node = view.held()
+                .filter(any -> reported.token().isPresent())
+                .flatMap(held -> view.row(held.holder().node()))
+                .map(NodeStatus::name) // it may have been renamed
+                .or(reported::node);
+        Optional<Presence> awaited =
+                view.unconfirmed().filter(each -> !view.hasLease(each)).findFirst();
+        boolean isHalting =
+                reported.state() == PackageState.HALTED && (reported.token().isPresent() || awaited.isPresent());
+        Optional<String> problem = awaited.filter(any -> isHalting || reported.state() == PackageState.STARTING)
+                .map(each -> "it is not known yet to be stopped on " + view.nameOf(each))
+                .or(reported::problem);
+        return with(reported, isHalting ? PackageState.HALTING : reported.state(), node, reported.token(), problem);
+    }
+
+    private static PackageStatus withObstacle(PackageStatus reported, PackageView view, Presence obstacle) {
+        String node = view.nameOf(obstacle);
+        String why = obstacle.problem().orElse(UNKNOWN_ON_LOST_NODE);
+        if (view.startedBeside(obstacle.node()).isPresent()) {
+            PackageState state = reported.state().isRunning() ? PackageState.DEGRADED : reported.state();
+            return with(
+                    reported,
+                    state,
+                    reported.node(),
+                    reported.token(),
+                    Optional.of("it may also run on " + node + ": " + why));
+        }
+        OptionalLong token = view.hasLease(obstacle) ? reported.token() : OptionalLong.empty();
+        return with(reported, PackageState.BLOCKED, Optional.of(node), token, Optional.of(why));
+    }
+
+    private static PackageStatus with(
+            PackageStatus status,
+            PackageState state,
+            Optional<String> node,
+            OptionalLong token,
+            Optional<String> problem) {
         return new PackageStatus(
-                each.name(),
-                PackageState.BLOCKED,
-                each.node(),
-                each.token(),
-                each.since(),
-                each.candidates(),
-                each.addresses(),
-                each.why(),
-                Optional.of("its node is lost, and it is unknown whether the package still runs there"));
+                status.name(),
+                state,
+                node,
+                token,
+                status.since(),
+                status.candidates(),
+                status.addresses(),
+                status.why(),
+                problem);
     }
 
     private static PackageStatus read(String name, RecordSnapshot records, List<LeadershipStatus> leaderships) {
@@ -97,104 +134,8 @@ public final class PackageSection {
                         .or(() -> report.flatMap(PackageReport::problem)));
     }
 
-    /** Returns whether this is the leadership of a package, whose problems this class reports. */
+    /** Returns whether this is the leadership of a package, whose problems {@link PackageProblems} reports. */
     public static boolean isOfPackage(String leadership) {
         return leadership.startsWith(PackageController.LEADERSHIP);
-    }
-
-    /**
-     * Returns the problems to report to operators. Without a quorum, a package without a node is not reported, because that cannot be
-     * determined.
-     */
-    public static List<Problem> problems(List<PackageStatus> packages, RecordSnapshot records, ClusterStatus status) {
-        return packages.stream()
-                .filter(each -> status.quorum() || each.state() != PackageState.WAITING)
-                .flatMap(each -> Stream.concat(
-                        bound(each, records).stream(),
-                        rest(each, records, status)
-                                .or(() -> stranded(each, records, status))
-                                .or(() -> problem(each))
-                                .stream()))
-                .toList();
-    }
-
-    /** Reminds operators that the last {@code awa package move} still applies. */
-    private static Optional<Problem> bound(PackageStatus each, RecordSnapshot records) {
-        return PackageRecords.desiredState(each.name(), records)
-                .move()
-                .map(node -> new Problem(
-                        Severity.INFO,
-                        "package " + each.name(),
-                        "bound to " + node
-                                + " by awa package move: it returns there when that node has been back for 10 s",
-                        "to cancel that: awa package unbind " + each.name()));
-    }
-
-    private static Optional<Problem> rest(PackageStatus each, RecordSnapshot records, ClusterStatus status) {
-        return PackageRecords.desiredState(each.name(), records)
-                .restAt(status.takenAt())
-                .map(rest -> new Problem(
-                        Severity.INFO,
-                        "package " + each.name(),
-                        "in maintenance until " + rest.until().truncatedTo(ChronoUnit.SECONDS)
-                                + (rest.reason().isEmpty() ? "" : " (" + rest.reason() + ")")
-                                + ": it is not checked, and no other node takes over",
-                        "ends automatically, or with: awa maintenance off " + PackageController.LEADERSHIP
-                                + each.name()));
-    }
-
-    /** Reports a frozen package on a lost node: no other node takes over automatically. */
-    private static Optional<Problem> stranded(PackageStatus each, RecordSnapshot records, ClusterStatus status) {
-        return each.node()
-                .filter(unused -> isStranded(each, records, status))
-                .map(node -> new Problem(
-                        Severity.CRITICAL,
-                        "package " + each.name(),
-                        node
-                                + " holds it and is lost, so it is unknown whether it still runs, and no other node takes over",
-                        "start " + node + "; or make sure that it does not run there, and then: awa package move "
-                                + each.name() + " NODE --force"));
-    }
-
-    private static boolean isStranded(PackageStatus each, RecordSnapshot records, ClusterStatus status) {
-        return each.token().isPresent()
-                && records.find(PackageRecords.DEFINITIONS, each.name())
-                        .filter(PackageDefinition::freezes)
-                        .isPresent()
-                && status.nodes().stream()
-                        .anyMatch(row ->
-                                each.node().filter(row.name()::equals).isPresent() && row.state() == NodeState.OFFLINE);
-    }
-
-    private static Optional<Problem> problem(PackageStatus each) {
-        String subject = "package " + each.name();
-        String explain = "awa package explain " + each.name();
-        return switch (each.state()) {
-            case BLOCKED ->
-                Optional.of(new Problem(
-                        Severity.CRITICAL,
-                        subject,
-                        "it cannot be stopped on " + each.node().orElse("its node") + ", so no other node takes over: "
-                                + each.problem().orElse(""),
-                        "stop it there manually, and it moves within seconds; if the host of "
-                                + each.node().orElse("its node") + " is lost for good: awa package move " + each.name()
-                                + " NODE --force"));
-            case WAITING ->
-                Optional.of(new Problem(
-                        Severity.CRITICAL,
-                        subject,
-                        "no node runs it"
-                                + each.problem()
-                                        .map(last -> "; last problem: " + last)
-                                        .orElse(""),
-                        "to see which nodes can run it: " + explain));
-            case DEGRADED, FAILING, FAILED ->
-                Optional.of(new Problem(
-                        Severity.WARNING,
-                        subject,
-                        "it has a problem: " + each.problem().orElse(""),
-                        "see " + explain));
-            case STARTING, RUNNING, HALTING, HALTED -> Optional.empty();
-        };
     }
 }

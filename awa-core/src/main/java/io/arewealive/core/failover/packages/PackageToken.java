@@ -31,6 +31,9 @@ record PackageToken(
     private static final long ATTEMPTS = LAST_ATTEMPT + 1L;
     private static final Path NO_FILE = Path.of("/dev/null");
 
+    /** The token for commands on this node outside of a run. */
+    static final PackageToken NONE = new PackageToken(0, 0, Optional.empty(), "", NO_FILE, NO_FILE, NO_FILE);
+
     /**
      * The start writes its process id and control group to a file, and only then checks whether it is forbidden. So the process that
      * forbids it either finds the id, or the start sees the mark and ends.
@@ -63,8 +66,8 @@ record PackageToken(
     }
 
     /** Returns a token for commands that concern another node which holds the package, and start nothing. */
-    static PackageToken before(String node) {
-        return new PackageToken(0, 0, Optional.of(node), "", NO_FILE, NO_FILE, NO_FILE);
+    static PackageToken before(String node, long token) {
+        return new PackageToken(token, 0, Optional.of(node), "", NO_FILE, NO_FILE, NO_FILE);
     }
 
     long number() {

@@ -1,9 +1,11 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.failover.leadership.LeadershipView;
+import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.PackageStatus;
-import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -23,7 +25,8 @@ import java.util.function.Predicate;
  * @param desiredStates what operators want of each package, with the revision of the record
  * @param packages the status of each package
  * @param status the status of the nodes
- * @param wall the wall-clock time
+ * @param reporters the incarnations of the nodes that report their {@link Presence}, including this one
+ * @param wall the time of the cluster
  */
 record PackagesSnapshot(
         RecordSnapshot records,
@@ -31,6 +34,7 @@ record PackagesSnapshot(
         Map<String, DesiredPackage> desiredStates,
         Map<String, PackageStatus> packages,
         ClusterStatus status,
+        Map<NodeId, Long> reporters,
         Instant wall) {
 
     /** The desired state of a package and the revision of its record; 0 if there is none. */
@@ -38,7 +42,8 @@ record PackagesSnapshot(
         private static final DesiredPackage NONE = new DesiredPackage(DesiredPackageState.DEFAULT, 0);
     }
 
-    static PackagesSnapshot read(RecordSnapshot records, ClusterStatus status, Instant wall) {
+    static PackagesSnapshot read(
+            RecordSnapshot records, ClusterStatus status, Map<NodeId, Long> reporters, Instant wall) {
         SortedMap<String, PackageDefinition> definitions = PackageRecords.definitions(records);
         Map<String, DesiredPackage> desiredStates = new TreeMap<>();
         definitions
@@ -51,7 +56,7 @@ record PackagesSnapshot(
         PackageSection.read(records, LeadershipView.of(records, true).leaderships()).stream()
                 .filter(each -> definitions.containsKey(each.name()))
                 .forEach(each -> packages.put(each.name(), each));
-        return new PackagesSnapshot(records, definitions, desiredStates, packages, status, wall);
+        return new PackagesSnapshot(records, definitions, desiredStates, packages, status, reporters, wall);
     }
 
     DesiredPackage desired(String name) {
@@ -70,29 +75,18 @@ record PackagesSnapshot(
                 .orElse(List.of());
     }
 
-    /** Returns the name of the node that holds the package. */
-    Optional<String> holder(String name) {
-        return Optional.ofNullable(packages.get(name))
-                .filter(each -> each.token().isPresent())
-                .flatMap(PackageStatus::node);
+    /** Returns the node that holds the package. */
+    Optional<LeaderRecord> holder(String name) {
+        return PackageView.leadershipOf(name, records).held().map(HeldLease::holder);
     }
 
-    /**
-     * Returns the node on which the package is blocked: it has not stopped it, or had not when it ended, so no other node takes over. A
-     * node that an operator has deleted from the node table does not count.
-     */
-    Optional<String> blockedOn(String name) {
-        return Optional.ofNullable(packages.get(name))
-                .filter(each -> each.state() == PackageState.BLOCKED)
-                .flatMap(PackageStatus::node)
-                .filter(node -> isNode(node, any -> true));
+    PackageView view(String name) {
+        return new PackageView(name, records, status, wall);
     }
 
-    /** Returns the fencing token of the holder; 0 if there is none. */
-    long token(String name) {
-        return Optional.ofNullable(packages.get(name))
-                .map(each -> each.token().orElse(0))
-                .orElse(0L);
+    /** Returns the incarnation of a node; 0 if it runs no packages, or an earlier version. */
+    long incarnationOf(NodeId node) {
+        return reporters.getOrDefault(node, 0L);
     }
 
     boolean isNode(String node, Predicate<NodeStatus> which) {

@@ -4,9 +4,9 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -19,69 +19,84 @@ final class ShutdownHandover {
     private static final AsyncLogger LOG = AsyncLogger.of(ShutdownHandover.class);
     private static final long POLL_MILLIS = 10;
 
+    private static final Duration MARGIN = Duration.ofSeconds(5);
+
     private final String node;
+    private final Map<String, PackageDefinition> held;
     private final Supplier<PackagesSnapshot> snapshots;
     private final LongSupplier nanos;
 
-    ShutdownHandover(String node, Supplier<PackagesSnapshot> snapshots, LongSupplier nanos) {
+    /** @param held the packages that ran on this node when it began to close */
+    ShutdownHandover(
+            String node,
+            Map<String, PackageDefinition> held,
+            Supplier<PackagesSnapshot> snapshots,
+            LongSupplier nanos) {
         this.node = node;
+        this.held = held;
         this.snapshots = snapshots;
         this.nanos = nanos;
     }
 
-    /**
-     * Waits until the packages are stopped, and then until they run on other nodes, if any can run them.
-     *
-     * @param runs the runs of packages from whose election this node has withdrawn
-     * @param held the runs that held their package when this node began to close
-     */
-    void await(List<PackageRun> runs, List<PackageRun> held) {
-        long end = after(runs.stream().filter(PackageRun::holds).toList(), PackageRun::longestStop);
-        for (PackageRun run : runs) {
-            if (!run.awaitEnd(Duration.ofNanos(Math.max(1_000_000, end - nanos.getAsLong())))) {
-                LOG.warn(
-                        "node={} package {} is not stopped after {} s, and this node no longer waits: its stop supervisor continues, and the other"
-                                + " nodes wait until the package is stopped; see the status of package {}",
-                        node,
-                        run.name(),
-                        run.longestStop().toSeconds(),
-                        run.name());
-            }
-        }
-        awaitElsewhere(held.stream().filter(PackageRun::hasEnded).toList());
+    /** Returns how long it should take at most to stop the packages, after those that depend on them. */
+    Duration longestStop() {
+        var relations = new PackageRelations(snapshots.get().definitions());
+        return held.entrySet().stream()
+                .map(each -> {
+                    Duration wait = relations.longestWait(each.getKey());
+                    return each.getValue().stop().plus(wait.isZero() ? wait : wait.plus(CandidacyRules.CLOSE_MARGIN));
+                })
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO)
+                .plus(MARGIN);
     }
 
-    private void awaitElsewhere(List<PackageRun> moving) {
-        long end = after(moving, PackageRun::longestStart);
-        for (PackageRun run : moving) {
-            try {
-                while (isToBegin(run.name())) {
-                    if (nanos.getAsLong() - end > 0) {
-                        LOG.warn(
-                                "node={} package {} does not run on another node after {} s, and this node no longer waits; see the status of"
-                                        + " package {}",
-                                node,
-                                run.name(),
-                                run.longestStart().toSeconds(),
-                                run.name());
-                        break;
-                    }
-                    Thread.sleep(POLL_MILLIS);
+    /**
+     * Waits until the packages run on other nodes, if any can run them.
+     *
+     * @param running the packages that this node has not stopped in time
+     */
+    void await(Set<String> running) {
+        long sinceNanos = nanos.getAsLong();
+        for (String name : running) {
+            LOG.warn(
+                    "node={} package {} is not stopped after {} s, and this node no longer waits: its stop supervisor continues, and the other"
+                            + " nodes wait until the package is stopped; see the status of package {}",
+                    node,
+                    name,
+                    longestStop().toSeconds(),
+                    name);
+        }
+        Duration limit = held.values().stream()
+                .map(PackageDefinition::start)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO)
+                .plus(MARGIN);
+        try {
+            for (String name : held.keySet()) {
+                if (!running.contains(name)) {
+                    awaitElsewhere(name, sinceNanos, limit);
                 }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void awaitElsewhere(String name, long sinceNanos, Duration limit) throws InterruptedException {
+        while (isToBegin(name)) {
+            if (nanos.getAsLong() - sinceNanos > limit.toNanos()) {
+                LOG.warn(
+                        "node={} package {} does not run on another node after {} s, and this node no longer waits; see the status of"
+                                + " package {}",
+                        node,
+                        name,
+                        limit.toSeconds(),
+                        name);
                 return;
             }
+            Thread.sleep(POLL_MILLIS);
         }
-    }
-
-    private long after(List<PackageRun> runs, Function<PackageRun, Duration> time) {
-        return nanos.getAsLong()
-                + runs.stream()
-                        .map(time)
-                        .max(Duration::compareTo)
-                        .orElse(Duration.ZERO)
-                        .toNanos();
     }
 
     /** Returns whether another node is expected to run the package, but does not yet. */

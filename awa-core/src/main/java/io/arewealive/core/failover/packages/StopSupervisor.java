@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -37,9 +36,11 @@ final class StopSupervisor implements AutoCloseable {
     private static final Path UPTIME = Path.of("/proc/uptime");
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration EXIT_GRACE = Duration.ofMillis(200);
-    private static final String PID = "pid";
+
+    /** The file with the process id of the shell. */
+    static final String PID = "pid";
     /** Tells the shell of an earlier start to hand over packages that it could not stop. */
-    private static final String SUCCESSOR_MARK = "next";
+    static final String SUCCESSOR_MARK = "next";
 
     private static final int HUNDREDTHS = 100;
 
@@ -79,27 +80,22 @@ final class StopSupervisor implements AutoCloseable {
         ask("watch", here, secret);
     }
 
-    /** Waits until the shell of an earlier start of this node has ended, which may still be stopping packages. */
-    static void awaitFormer(Path directory, Duration most, LongSupplier nanos)
-            throws IOException, InterruptedException {
-        long end = nanos.getAsLong() + most.toNanos();
-        Files.writeString(directory.resolve(SUCCESSOR_MARK), "", US_ASCII);
-        while (nanos.getAsLong() - end < 0
-                && former(directory).filter(ProcessHandle::isAlive).isPresent()) {
-            Thread.sleep(20);
-        }
+    /**
+     * The runs on this node that stop before another one.
+     *
+     * @param first the {@link PackageToken#started} file of each
+     * @param limit how long the stop waits for them
+     */
+    record Order(List<Path> first, Duration limit) {
+        static final Order NONE = new Order(List.of(), Duration.ZERO);
     }
 
-    private static Optional<ProcessHandle> former(Path directory) {
-        try {
-            return ProcessHandle.of(Long.parseLong(Files.readString(directory.resolve(PID), US_ASCII)))
-                    .filter(process -> process.info()
-                            .arguments()
-                            .filter(all -> List.of(all).contains(directory.toString()))
-                            .isPresent());
-        } catch (IOException | NumberFormatException e) {
-            return Optional.empty();
-        }
+    /** Sets for which runs the stop of a registered package waits. They may belong to the other supervisor of this node. */
+    void setOrder(long token, Order order) throws IOException {
+        String files = order.first().stream()
+                .map(file -> " " + directory.relativize(file))
+                .collect(Collectors.joining());
+        ask("after", token + "", order.limit().toMillis() / 10 + files);
     }
 
     /** Returns the digest of the secret that proves that the packages are stopped. It is published in advance. */
@@ -162,6 +158,17 @@ final class StopSupervisor implements AutoCloseable {
         var stopped = expect("stopped " + token);
         ask("stop", token + "", "");
         return Integer.parseInt(await(stopped, limit.plus(ANSWER_TIMEOUT)));
+    }
+
+    /** Returns how long ago this shell, or the one that it replaces, first found a registered package stopped. */
+    Optional<Duration> stoppedFor(long token) {
+        try {
+            long since = Long.parseLong(
+                    Files.readString(mark(token, "stopped"), US_ASCII).strip());
+            return Optional.of(Duration.ofMillis((uptime() - since) * 10));
+        } catch (IOException | NumberFormatException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the end of the output of the last stop command. */

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +37,7 @@ final class StopSupervisorClient implements AutoCloseable {
 
     private final Thread thread;
     private final CountDownLatch closing = new CountDownLatch(1);
-    /** The runs that may have processes on this node, including those whose election this node has left. */
+    /** The runs that may have processes on this node. */
     private final Set<PackageRun> runs = ConcurrentHashMap.newKeySet();
 
     private volatile Optional<StopSupervisor> supervisor = Optional.empty();
@@ -53,7 +54,7 @@ final class StopSupervisorClient implements AutoCloseable {
     private void run() {
         try {
             do {
-                runs.removeIf(PackageRun::hasEnded);
+
                 extendOrReplace();
             } while (!closing.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
@@ -64,7 +65,7 @@ final class StopSupervisorClient implements AutoCloseable {
     /** Extends the permission. A shell that has just ended is replaced in the next round. */
     private void extendOrReplace() throws InterruptedException {
         try {
-            if (!runs.isEmpty()) {
+            if (supervisor.isPresent()) {
                 StopSupervisor now = supervisor();
                 boolean unused = now.extendPermission(this::allowed);
                 now.notifySuccessors(successors.get());
@@ -86,12 +87,18 @@ final class StopSupervisorClient implements AutoCloseable {
         if (now.isPresent()) {
             return now.get();
         }
+        Files.createDirectories(marks);
         var made = new StopSupervisor(threads, marks, here);
-        supervisor = Optional.of(made);
-        boolean unused = made.extendPermission(() -> allowed().or(() -> Optional.of(INITIAL_PERMISSION)));
-        for (PackageRun run : runs) {
-            run.replaced(made);
+        try {
+            boolean unused = made.extendPermission(() -> allowed().or(() -> Optional.of(INITIAL_PERMISSION)));
+            for (PackageRun run : runs) {
+                run.registerWith(made);
+            }
+        } catch (IOException e) {
+            made.close();
+            throw e;
         }
+        supervisor = Optional.of(made); // only now: its proof must cover all runs
         return made;
     }
 
@@ -108,19 +115,25 @@ final class StopSupervisorClient implements AutoCloseable {
         return supervisor.orElseThrow();
     }
 
-    /** Adds a run, whose leadership limits the permission from now on. */
-    void add(PackageRun run) {
+    /** Adds a run, whose leadership limits the permission from now on. Returns the shell with which it must register. */
+    StopSupervisor add(PackageRun run) {
         runs.add(run);
+        return last();
     }
 
-    /** Returns the runs that may have processes on this node. */
-    List<PackageRun> runs() {
-        return List.copyOf(runs);
+    /** Removes a run that is stopped. */
+    synchronized void remove(PackageRun run) {
+        try {
+            last().unregister(run.token().number());
+        } catch (IOException e) {
+            // the shell is ending, and the next one does not learn of this run
+        }
+        runs.remove(run);
     }
 
     /** Returns the duration of the permission; empty if the previous one remains valid. */
     private Optional<Duration> allowed() {
-        List<PackageRun> running = runs.stream().filter(PackageRun::holds).toList();
+        List<PackageRun> running = List.copyOf(runs);
         List<Duration> all =
                 running.stream().flatMap(run -> run.allowed().stream()).toList();
         return all.size() < running.size()
@@ -136,8 +149,6 @@ final class StopSupervisorClient implements AutoCloseable {
     public void close() {
         closing.countDown();
         Threads.join(thread, CLOSE_TIMEOUT);
-        boolean isFree = runs.stream().noneMatch(PackageRun::holds);
-        runs.forEach(PackageRun::close);
-        supervisor.ifPresent(isFree ? StopSupervisor::close : StopSupervisor::abandon);
+        supervisor.ifPresent(runs.isEmpty() ? StopSupervisor::close : StopSupervisor::abandon);
     }
 }

@@ -1,15 +1,16 @@
 package io.arewealive.core.failover.packages;
 
-import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +65,12 @@ public final class UnservedPackages {
         Duration hold = ReplicatedSettings.of(snapshot.settings())
                 .notifyHold()
                 .plus(last.isEmpty() ? NEW_PACKAGE_DELAY : Duration.ZERO);
-        if (now - since < hold.toNanos()
-                || last.filter(said -> said.isMissed() || said.state() == PackageState.BLOCKED)
-                        .isPresent()) {
+        if (now - since < hold.toNanos() || last.filter(PackageReport::isMissed).isPresent()) {
+            return;
+        }
+        var view =
+                new PackageView(name, records, snapshot.status(), context.wall().get());
+        if (view.obstacle().flatMap(Presence::problem).isPresent()) { // it has an alert of its own
             return;
         }
         vacant.put(name, now); // if this write is lost, it is repeated after the same time
@@ -82,18 +86,11 @@ public final class UnservedPackages {
                 "",
                 "");
         PackageEvents events = PackageEvents.missed(name, report);
-        context.store()
-                .submit(
-                        new Command.WriteAndPublish(
-                                new KvWrite.All(List.of(
-                                        new KvWrite.RequireRevision(holder(name), 0),
-                                        PackageRecords.REPORTS.writeAt(
-                                                records.revision(PackageRecords.REPORTS, name),
-                                                name,
-                                                events.report()))),
-                                events.notices()),
-                        WRITE_TIMEOUT,
-                        outcome -> {});
+        var writes = new PackageWrites(view);
+        List<KvWrite> all =
+                new ArrayList<>(List.of(new KvWrite.RequireRevision(holder(name), 0), writes.put(events.report())));
+        view.implied().map(writes::put).ifPresent(all::add); // the report that implies it is overwritten
+        context.store().submit(new Change(all, events.notices()).firstTransaction(), WRITE_TIMEOUT, outcome -> {});
     }
 
     private static String holder(String name) {

@@ -67,20 +67,18 @@ public record ClusterSnapshot(
     /**
      * A previous holder.
      *
-     * @param reason how it lost the leadership, in a few words
+     * @param end how it lost the leadership
+     * @param reason the same for operators, in a few words
      */
-    public record FormerHolder(NodeId node, String name, String reason) {
-        /**
-         * The reason if the lease expired, so that the holder may still be running. Stored in records and compared, also by other versions.
-         */
-        public static final String LEASE_EXPIRED = "it did not renew its lease";
-
-        /** The reason if the process has provably ended. Stored in records and compared, also by other versions. */
-        public static final String PROCESS_ENDED = "its process ended";
+    public record FormerHolder(NodeId node, String name, LeadershipEnd end, String reason) {
+        /** Describes a holder by the usual words for its end. */
+        public FormerHolder(LeaderRecord holder, LeadershipEnd end) {
+            this(holder.node(), holder.name(), end, end.text());
+        }
 
         /** Returns the holder as a previous one whose process has ended. */
         public static FormerHolder ended(HeldLease held) {
-            return new FormerHolder(held.holder().node(), held.holder().name(), PROCESS_ENDED);
+            return new FormerHolder(held.holder(), LeadershipEnd.PROCESS_ENDED);
         }
     }
 

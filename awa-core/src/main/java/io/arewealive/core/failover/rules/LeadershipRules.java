@@ -49,7 +49,7 @@ public final class LeadershipRules {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    private static final String RESIGNED = "it resigned";
+    private static final String RESIGNED = LeadershipEnd.RELEASED.text();
 
     private final long incarnation;
     private final String exitProofDigest;

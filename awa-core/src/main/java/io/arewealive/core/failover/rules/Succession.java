@@ -26,7 +26,7 @@ public final class Succession {
             var vacant = new LeadershipState(
                     Optional.empty(),
                     state.candidates(),
-                    Optional.of(new FormerHolder(holder, held.holder().name(), "")),
+                    Optional.of(new FormerHolder(held.holder(), LeadershipEnd.LEASE_EXPIRED)),
                     Optional.empty());
             var snapshot = new ClusterSnapshot(
                     holder, "", true, new TreeMap<>(Map.of(name, vacant)), new TreeMap<>(), Set.of(), others, true);

@@ -5,6 +5,7 @@
 #   watch HERE SECRET        sets the prefix of the mark of all package processes, which the token follows, and the proof that all are stopped
 #   held TOKEN LIMIT TROUBLE STOP   registers a package before it starts: the shell command that stops it, its time limit in seconds, and the
 #                            secret that proves that the package could not be stopped
+#   after TOKEN CENTIS FILE ...   delays the stop of a package until the runs with these start files are stopped, at most for this time
 #   until CENTIS             permits all packages to run until this value of /proc/uptime, in hundredths of a second
 #   stop TOKEN               stops a package now; "stopped TOKEN CODE" follows, with the exit code of its stop command
 #   free TOKEN               removes a stopped package and its files
@@ -45,12 +46,25 @@ remove_addresses() { # TOKEN: removes the service addresses of a package; sets c
   done 2>/dev/null <"$dir/$1.addresses"
 }
 
+await_order() { # TOKEN: waits until the first stop of each package that stops before has ended
+  eval "delay=\${delay_$1-0} first=\${first_$1-}"
+  read_now
+  last=$((now + delay))
+  for file in $first; do
+    while [ -e "$dir/$file" ] && [ ! -e "$dir/${file%.*}.code" ] && [ "$now" -lt "$last" ]; do
+      sleep 0.02
+      read_now
+    done
+  done
+}
+
 finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command, kills remaining processes, removes addresses
   eval "limit=\$limit_$1 stop=\$stop_$1"
   group=''
   : >"$dir/$1.closed"
   if [ "$stop" = true ]; then remove_addresses "$1"; fi # it has no processes, and other nodes wait only briefly
   if read -r start group 2>/dev/null <"$dir/$1.start" && left "$1" | grep -qx "$start"; then kill -KILL "-$start" 2>/dev/null; fi
+  await_order "$1"
   : >"$dir/$1.log"
   try_stop "$1"
   # shellcheck disable=SC2086
@@ -61,6 +75,8 @@ finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command
   fi
   [ -z "$group" ] || rmdir "$group" 2>/dev/null
   remove_addresses "$1" # no process is left that could add them again
+  read_now
+  [ "$code" -ne 0 ] || [ -e "$dir/$1.stopped" ] || echo "$now" >"$dir/$1.stopped"
   echo "$code" >"$dir/$1.code"
   echo "stopped $1 $code"
 }
@@ -109,12 +125,20 @@ all_stopped() { # repeats failed stops
   done
 }
 
+tell_failure() { # TOKEN: notifies other nodes if the package is not stopped
+  eval "trouble=\$trouble_$1"
+  is_stopped "$1" || tell "$trouble"
+}
+
 end() { # [gone]: stops all packages, and sends the proof only if all are stopped. With an argument, it repeats failed stops
-  for token in $held; do finish "$token" >/dev/null & done
+  # A failure is sent at once, because other nodes do not wait for the stops of other packages.
+  for token in $held; do { finish "$token" >/dev/null; tell_failure "$token"; } & done
   wait
-  for token in $all; do # before other nodes take over; they wait for the time limit of one stop
-    eval "trouble=\$trouble_$token"
-    is_stopped "$token" || tell "$trouble"
+  for token in $all; do
+    case " $held " in
+      *" $token "*) ;;
+      *) tell_failure "$token" ;;
+    esac
   done
   tries=0
   until all_stopped; do # an operator may resolve the cause; a node that is running, or is started again, retries this itself
@@ -128,6 +152,11 @@ end() { # [gone]: stops all packages, and sends the proof only if all are stoppe
   done
   tell "$secret"
   exit 0
+}
+
+without() { # TOKEN LIST: sets others to the rest of the list
+  others=''
+  for each in $2; do [ "$each" = "$1" ] || others="$others $each"; done
 }
 
 all=''
@@ -145,22 +174,21 @@ while :; do
       watch) here=$a secret=$b ;;
       held)
         eval "limit_$a=\$b trouble_$a=\${c%% *} stop_$a=\${c#* }"
-        case " $held " in
+        case " $all " in
           *" $a "*) ;; # its stop command was changed
           *) held="$held $a" all="$all $a" ;;
         esac
         ;;
+      after) eval "delay_$a=\$b first_$a=\$c" ;;
       until) until=$a ;;
       stop)
-        others=''
-        for each in $held; do [ "$each" = "$a" ] || others="$others $each"; done
-        held=$others
+        without "$a" "$held" && held=$others
         finish "$a" &
         ;;
       free)
-        others=''
-        for each in $all; do [ "$each" = "$a" ] || others="$others $each"; done
-        all=$others
+        without "$a" "$held" && held=$others
+        without "$a" "$all" && all=$others
+        unset "limit_$a" "trouble_$a" "stop_$a" "delay_$a" "first_$a"
         rm -f "$dir/$a".*
         ;;
       tell) ears="$a $b $c" ;;

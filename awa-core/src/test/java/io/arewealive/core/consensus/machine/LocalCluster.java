@@ -306,6 +306,7 @@ final class LocalCluster {
                         Map.of(),
                         snapshots,
                         host.storeCapacity,
+                        false,
                         tuning,
                         settings -> tuning)
                 .renamed(host.id);

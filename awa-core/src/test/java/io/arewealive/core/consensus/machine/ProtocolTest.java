@@ -37,6 +37,7 @@ import io.arewealive.status.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -164,7 +165,7 @@ class ProtocolTest {
                 1_000,
                 37,
                 new TieBreakerPlace(4711),
-                new Platform(Optional.of("17.0.9")));
+                new Platform(Optional.of("17.0.9"), OptionalLong.of(7)));
         var plain = new Message.PingReply(7, facts, Optional.of(new IncarnationHistory(List.of(1L, 2L))));
         var newer = new WireWriter().raw(MessageCodec.encode(plain).array()).text("something new");
 

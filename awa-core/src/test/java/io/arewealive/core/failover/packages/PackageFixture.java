@@ -1,7 +1,12 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.keyvalue.WriteContext;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.leadership.LeadershipCommands;
 import io.arewealive.core.failover.packages.PackagesSnapshot.DesiredPackage;
+import io.arewealive.core.failover.rules.Decision;
+import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
@@ -11,6 +16,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +41,6 @@ final class PackageFixture {
     final Map<String, String> failedOn = new TreeMap<>();
 
     final Map<String, NodeStatus> nodes = new TreeMap<>();
-    /** The nodes that ended before they could stop a package, by package. */
-    final Map<String, String> blockedOn = new TreeMap<>();
-
     final Map<String, DesiredPackageState> desiredStates = new TreeMap<>();
 
     PackageFixture() {
@@ -88,19 +91,39 @@ final class PackageFixture {
                 List.of());
         Map<String, DesiredPackage> desiredPackages = new TreeMap<>();
         desiredStates.forEach((name, desired) -> desiredPackages.put(name, new DesiredPackage(desired, 1)));
+        var store = new KvState();
+        holders.forEach((name, node) -> hold(store, name, node));
         return new PackagesSnapshot(
-                RecordSnapshot.of(new KvState()), new TreeMap<>(definitions), desiredPackages, packages, status, NOON);
+                RecordSnapshot.of(store),
+                new TreeMap<>(definitions),
+                desiredPackages,
+                packages,
+                status,
+                Map.of(status.viewerId(), 1L),
+                NOON);
+    }
+
+    /** Gives the leadership of a package to a node, and returns its token. */
+    long hold(KvState store, String name, String node) {
+        var holder = new LeaderRecord(
+                nodes.get(node).id(), node, 1, "", NOON, Optional.empty(), List.of(), Optional.empty());
+        var claim = (Command.WriteAndPublish) LeadershipCommands.command(new Decision.Claim(
+                1,
+                Duration.ZERO,
+                PackageController.LEADERSHIP + name,
+                holder,
+                Duration.ofSeconds(3),
+                Optional.empty()));
+        return store.apply(claim.write(), new WriteContext("test", 0, 10_000, changed -> {}, lease -> {}))
+                .lease();
     }
 
     private PackageStatus status(String name) {
         Optional<String> holder = Optional.ofNullable(holders.get(name));
         return new PackageStatus(
                 name,
-                blockedOn.containsKey(name)
-                        ? PackageState.BLOCKED
-                        : holder.isPresent() ? PackageState.RUNNING : PackageState.WAITING,
-                holder.or(() -> Optional.ofNullable(blockedOn.get(name)))
-                        .or(() -> Optional.ofNullable(failedOn.get(name))),
+                holder.isPresent() ? PackageState.RUNNING : PackageState.WAITING,
+                holder.or(() -> Optional.ofNullable(failedOn.get(name))),
                 holder.isPresent() ? OptionalLong.of(7) : OptionalLong.empty(),
                 Optional.empty(),
                 NODES,

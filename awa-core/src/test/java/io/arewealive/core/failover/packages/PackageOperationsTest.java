@@ -48,18 +48,18 @@ class PackageOperationsTest {
 
     @Test
     void packageOnLostNodeMovesOnlyWithForce() {
-        fixture.holders.put("db", "db-2");
+        long token = fixture.hold(store, "db", "db-2");
         fixture.setState("db-2", NodeState.OFFLINE);
 
         assertRejected("it cannot be verified that db is stopped on db-2; ", PackageChange.move("db", "db-3"));
 
         Change forced = operations().change(PackageChange.move("db", "db-3").forced(true));
-        assertEquals(new KvWrite.Revoke(7), forced.writes().get(0), "the lease of the lost node");
+        assertEquals(new KvWrite.Revoke(token), forced.writes().get(0), "the lease of the lost node");
     }
 
     @Test
     void forceIsRejectedWhileTheHolderIsOnline() {
-        fixture.holders.put("db", "db-2");
+        fixture.hold(store, "db", "db-2");
 
         assertRejected(
                 "db-2 holds the package and is online: ",

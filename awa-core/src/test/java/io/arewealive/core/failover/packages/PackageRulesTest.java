@@ -63,15 +63,6 @@ class PackageRulesTest {
     }
 
     @Test
-    void doesNotTakeOverBlockedPackageUntilNodeIsDeleted() {
-        cluster.blockedOn.put("db", "db-3");
-        assertFalse(isCandidate("db"));
-
-        cluster.nodes.remove("db-3");
-        assertTrue(isCandidate("db"));
-    }
-
-    @Test
     void startsAfterAndStopsBeforePredecessor() {
         define("db", new PlacementConstraints(List.of("web"), List.of(), List.of()));
         define("web", PlacementConstraints.NONE);

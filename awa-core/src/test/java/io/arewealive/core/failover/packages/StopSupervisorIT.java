@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -217,6 +218,52 @@ class StopSupervisorIT {
 
         assertTrue(Processes.hasEnded(service.toHandle()));
         groupRemoved.get();
+    }
+
+    @Test
+    void stopsInOrderAfterTheEndOfTheProcess() throws Exception {
+        Path calls = directory.resolve("calls");
+        Files.writeString(supervisor.mark(8, "start"), "");
+        supervisor.register(7, MINUTE, STOP_FAILURE_SECRET, "echo files >>" + calls);
+        supervisor.register(8, MINUTE, STOP_FAILURE_SECRET, "sleep 0.3; echo database >>" + calls);
+        supervisor.setOrder(7, new StopSupervisor.Order(List.of(supervisor.mark(8, "start")), MINUTE));
+        assertEquals(Optional.empty(), supervisor.stoppedFor(7));
+
+        supervisor.abandon();
+
+        await().atMost(MINUTE).until(() -> supervisor.stoppedFor(7).isPresent() && !supervisor.isAlive());
+        assertEquals(List.of("database", "files"), Files.readAllLines(calls));
+    }
+
+    @Test
+    void waitsOnlyALimitedTimeForPackagesThatStopBefore() throws Exception {
+        Files.writeString(supervisor.mark(8, "start"), "");
+        supervisor.register(7, MINUTE, STOP_FAILURE_SECRET, "true");
+        supervisor.setOrder(7, new StopSupervisor.Order(List.of(supervisor.mark(8, "start")), Duration.ofMillis(100)));
+
+        assertEquals(0, supervisor.stop(7, MINUTE));
+    }
+
+    @Test
+    void notifiesOfFailedStopWhileAnotherPackageIsStillStopping() throws Exception {
+        Path free = directory.resolve("free");
+        try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            listener.setSoTimeout((int) MINUTE.toMillis());
+            supervisor.notifySuccessors(List.of(new GuardEndpoint("127.0.0.1", listener.getLocalPort())));
+            supervisor.register(7, MINUTE, STOP_FAILURE_SECRET, "test -e " + free);
+            supervisor.register(8, MINUTE.multipliedBy(2), "00", "until [ -e " + free + " ]; do sleep 0.05; done");
+
+            supervisor.abandon();
+
+            try (Socket connection = listener.accept()) {
+                assertEquals(
+                        "AWA-ENDED " + STOP_FAILURE_SECRET + "\n",
+                        new String(connection.getInputStream().readAllBytes(), US_ASCII));
+            } finally {
+                Files.createFile(free);
+                await().atMost(MINUTE).until(() -> !supervisor.isAlive());
+            }
+        }
     }
 
     private static Process start(long token, String script) throws IOException {

@@ -137,6 +137,7 @@ public class JmhNodeMachineBenchmark {
                 Map.of(),
                 NodeSetup.Snapshots.every(10_000),
                 Long.MAX_VALUE,
+                false,
                 tuning,
                 settings -> tuning);
     }

@@ -1,0 +1,42 @@
+package io.arewealive.core.failover.packages;
+
+import java.util.Optional;
+
+/**
+ * The result of a {@link PackageDecision.Call}.
+ *
+ * @param message what went wrong, for operators; empty after a success
+ */
+record CallResult(Kind kind, String message) {
+    static final CallResult OK = new CallResult(Kind.OK, "");
+
+    /** The message is stored, and ends with the output of a script. */
+    private static final int MAX_MESSAGE = 1_000;
+
+    enum Kind {
+        OK,
+        /** A check has found a fault for which the package is not stopped, or the status command of a probe cannot be run. */
+        IMPAIRED,
+        FAILED
+    }
+
+    CallResult {
+        message = message.length() <= MAX_MESSAGE ? message : message.substring(0, MAX_MESSAGE) + "…";
+    }
+
+    static CallResult impaired(String message) {
+        return new CallResult(Kind.IMPAIRED, message);
+    }
+
+    static CallResult failed(String message) {
+        return new CallResult(Kind.FAILED, message);
+    }
+
+    boolean isOk() {
+        return kind == Kind.OK;
+    }
+
+    Optional<String> problem() {
+        return isOk() ? Optional.empty() : Optional.of(message);
+    }
+}

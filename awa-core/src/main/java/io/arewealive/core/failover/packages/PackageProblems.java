@@ -1,0 +1,172 @@
+package io.arewealive.core.failover.packages;
+
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The problems of packages that the status reports. */
+public final class PackageProblems {
+    private PackageProblems() {}
+
+    /**
+     * Returns the problems to report to operators. Without a quorum, a package without a node is not reported, because that cannot be
+     * determined.
+     */
+    public static List<Problem> of(List<PackageStatus> packages, RecordSnapshot records, ClusterStatus status) {
+        return packages.stream()
+                .filter(each -> status.quorum() || each.state() != PackageState.WAITING)
+                .flatMap(each -> {
+                    var view = new PackageView(each.name(), records, status, status.takenAt());
+                    Optional<Problem> worst = twice(view)
+                            .or(() -> rest(each, records, status))
+                            .or(() -> blocked(view))
+                            .or(() -> problem(each));
+                    return Stream.of(bound(each, records), worst, overruled(view))
+                            .flatMap(Optional::stream);
+                })
+                .toList();
+    }
+
+    /** Returns the problems of a package that this node cannot tell the others. */
+    static List<Problem> unrecorded(String name, PackageMachine machine, ClusterStatus status) {
+        List<Problem> problems = new ArrayList<>();
+        machine.stopProblem()
+                .filter(any -> !status.quorum())
+                .ifPresent(why -> problems.add(new Problem(
+                        Severity.CRITICAL,
+                        "package " + name,
+                        "it is not stopped on " + status.viewer()
+                                + ", which has no quorum, so another node may run it, too: " + why,
+                        "stop it there manually")));
+        machine.refusal()
+                .ifPresent(why -> problems.add(new Problem(
+                        Severity.CRITICAL,
+                        "package " + name,
+                        "its state cannot be recorded, so it cannot start or move: " + why,
+                        "remove the cause; the write is repeated automatically")));
+        return problems;
+    }
+
+    /** Reminds operators that the last {@code awa package move} still applies. */
+    private static Optional<Problem> bound(PackageStatus each, RecordSnapshot records) {
+        return PackageRecords.desiredState(each.name(), records)
+                .move()
+                .map(node -> new Problem(
+                        Severity.INFO,
+                        "package " + each.name(),
+                        "bound to " + node
+                                + " by awa package move: it returns there when that node has been back for 10 s",
+                        "to cancel that: awa package unbind " + each.name()));
+    }
+
+    private static Optional<Problem> rest(PackageStatus each, RecordSnapshot records, ClusterStatus status) {
+        return PackageRecords.desiredState(each.name(), records)
+                .restAt(status.takenAt())
+                .map(rest -> new Problem(
+                        Severity.INFO,
+                        "package " + each.name(),
+                        "in maintenance until " + rest.until().truncatedTo(ChronoUnit.SECONDS)
+                                + (rest.reason().isEmpty() ? "" : " (" + rest.reason() + ")")
+                                + ": it is not checked, and no other node takes over",
+                        "ends automatically, or with: awa maintenance off " + PackageController.LEADERSHIP
+                                + each.name()));
+    }
+
+    private static Optional<Problem> twice(PackageView view) {
+        return view.obstacle()
+                .flatMap(other -> view.startedBeside(other.node())
+                        .map(holder -> new Problem(
+                                Severity.CRITICAL,
+                                "package " + view.name(),
+                                "it runs on " + view.nameOf(holder) + ", and may also run on " + view.nameOf(other)
+                                        + ": " + other.problem().orElse(PackageSection.UNKNOWN_ON_LOST_NODE),
+                                "stop it on " + view.nameOf(other) + " manually, and check its data; or "
+                                        + force(view))));
+    }
+
+    /** Reports why no other node takes over, except for a failed stop, which the state of the package describes. */
+    private static Optional<Problem> blocked(PackageView view) {
+        return view.obstacle()
+                .filter(each -> each.state() != Presence.State.STOP_FAILED)
+                .map(each -> {
+                    String node = view.nameOf(each);
+                    String remedy = (each.failedFences() > 0 ? "repair the fence command, which is repeated; or " : "")
+                            + view.row(each.node())
+                                    .map(row -> (view.isLost(row.id()) ? "start " : "see the log of ") + node + "; or ")
+                                    .orElse("")
+                            + force(view);
+                    if (view.hasLease(each) && each.problem().isEmpty()) {
+                        return new Problem(
+                                Severity.CRITICAL,
+                                "package " + view.name(),
+                                node
+                                        + " holds it and is lost, so it is unknown whether it still runs, and no other node takes over",
+                                remedy);
+                    }
+                    return new Problem(
+                            Severity.CRITICAL,
+                            "package " + view.name(),
+                            "it may still run on " + node + ", so no other node starts it: "
+                                    + each.problem().orElse(PackageSection.UNKNOWN_ON_LOST_NODE),
+                            remedy);
+                });
+    }
+
+    private static String force(PackageView view) {
+        return "make sure that it does not run there, and then: awa package move " + view.name() + " NODE --force";
+    }
+
+    private static Optional<Problem> overruled(PackageView view) {
+        return view.presences()
+                .filter(each -> each.state() == Presence.State.OVERRULED
+                        && !view.isLost(each.node())
+                        && each.host().incarnation() != 0)
+                .findFirst()
+                .map(each -> new Problem(
+                        Severity.WARNING,
+                        "package " + view.name(),
+                        "an operator has declared it stopped on " + view.nameOf(each)
+                                + ", but that node does not confirm it",
+                        "repair its stop and status commands there; until then that node does not start it"));
+    }
+
+    private static Optional<Problem> problem(PackageStatus each) {
+        String subject = "package " + each.name();
+        String explain = "awa package explain " + each.name();
+        return switch (each.state()) {
+            case BLOCKED ->
+                Optional.of(new Problem(
+                        Severity.CRITICAL,
+                        subject,
+                        "it cannot be stopped on " + each.node().orElse("its node") + ", so no other node takes over: "
+                                + each.problem().orElse(""),
+                        "stop it there manually, and it moves within seconds; if the host of "
+                                + each.node().orElse("its node") + " is lost for good: awa package move " + each.name()
+                                + " NODE --force"));
+            case WAITING ->
+                Optional.of(new Problem(
+                        Severity.CRITICAL,
+                        subject,
+                        "no node runs it"
+                                + each.problem()
+                                        .map(last -> "; last problem: " + last)
+                                        .orElse(""),
+                        "to see which nodes can run it: " + explain));
+            case DEGRADED, FAILING, FAILED ->
+                Optional.of(new Problem(
+                        Severity.WARNING,
+                        subject,
+                        "it has a problem: " + each.problem().orElse(""),
+                        "see " + explain));
+            case STARTING, RUNNING, HALTING, HALTED -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,201 @@
+package io.arewealive.core.failover.packages;
+
+import io.arewealive.core.failover.leadership.LeadershipStates;
+import io.arewealive.core.failover.packages.Presence.State;
+import io.arewealive.core.failover.rules.Candidate;
+import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** Where one package runs or may run, according to the records and the nodes at one moment. Nodes are compared by id. Immutable. */
+final class PackageView {
+    /** The round while no probe counts. */
+    static final long NO_ROUND = 0;
+
+    /** A node that has just started knows nothing about the others yet. */
+    private static final Duration FIRST_CONTACT = Duration.ofSeconds(10);
+
+    private final String name;
+    private final RecordSnapshot records;
+    private final ClusterStatus status;
+    private final Instant now;
+    private final LeadershipState leadership;
+    private final SortedMap<NodeId, Presence> presences;
+    private final Optional<Presence> implied;
+
+    PackageView(String name, RecordSnapshot records, ClusterStatus status, Instant now) {
+        this.name = name;
+        this.records = records;
+        this.status = status;
+        this.now = now;
+        this.leadership = leadershipOf(name, records);
+        SortedMap<NodeId, Presence> all = PresenceRecords.read(name, records);
+        this.implied = new ImpliedPresence(definition(), leadership, all.values(), status.nodes())
+                .find(report())
+                .filter(each ->
+                        !all.getOrDefault(each.node(), each.in(State.STOPPED)).mayRun());
+        implied.ifPresent(each -> all.put(each.node(), each));
+        this.presences = all;
+    }
+
+    static LeadershipState leadershipOf(String name, RecordSnapshot records) {
+        return LeadershipStates.of(records)
+                .leaderships()
+                .getOrDefault(PackageStatus.LEADERSHIP_PREFIX + name, LeadershipState.UNKNOWN);
+    }
+
+    String name() {
+        return name;
+    }
+
+    RecordSnapshot records() {
+        return records;
+    }
+
+    ClusterStatus status() {
+        return status;
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    boolean isDefined() {
+        return records.find(PackageRecords.DEFINITIONS, name).isPresent();
+    }
+
+    PackageDefinition definition() {
+        return records.find(PackageRecords.DEFINITIONS, name).orElse(PackageDefinition.DEFAULT);
+    }
+
+    DesiredPackageState desired() {
+        return PackageRecords.desiredState(name, records);
+    }
+
+    Optional<PackageReport> report() {
+        return PackageRecords.report(name, records);
+    }
+
+    boolean isInMaintenance() {
+        return desired().restAt(now).isPresent();
+    }
+
+    /**
+     * Returns the number of the current round of probes. Each change by an operator begins a new one. There is none while the package is
+     * stopped or in maintenance, because an operator may then start it by hand.
+     */
+    long round() {
+        return !isDefined() || !desired().run() || isInMaintenance()
+                ? NO_ROUND
+                : Math.max(
+                        records.revision(PackageRecords.DEFINITIONS, name),
+                        records.revision(PackageRecords.DESIRED_STATES, name));
+    }
+
+    Optional<HeldLease> held() {
+        return leadership.held();
+    }
+
+    List<NodeId> candidates() {
+        return leadership.candidates().stream().map(Candidate::node).toList();
+    }
+
+    /** Returns whether the lease with this number is the current one. */
+    boolean isCurrent(long token) {
+        return held().filter(held -> held.lease() == token).isPresent();
+    }
+
+    boolean hasLease(Presence presence) {
+        return isCurrent(presence.run().token());
+    }
+
+    Stream<Presence> presences() {
+        return presences.values().stream();
+    }
+
+    /** Returns the presences on all nodes but this one. */
+    Stream<Presence> others() {
+        return presences().filter(each -> !each.node().equals(status.viewerId()));
+    }
+
+    Optional<Presence> presence(NodeId node) {
+        return Optional.ofNullable(presences.get(node));
+    }
+
+    Optional<Presence> own() {
+        return presence(status.viewerId());
+    }
+
+    boolean mayRunHere() {
+        return own().filter(Presence::mayRun).isPresent();
+    }
+
+    /** Returns the presence that is not stored; see {@link ImpliedPresence}. */
+    Optional<Presence> implied() {
+        return implied;
+    }
+
+    long revisionOf(NodeId node) {
+        return records.revision(PresenceRecords.PRESENCES, PresenceRecords.nameOf(name, node));
+    }
+
+    /** Returns the presence of the holder, if that has started the package and is not the given node. */
+    Optional<Presence> startedBeside(NodeId node) {
+        return presences()
+                .filter(each -> each.state() == State.STARTED
+                        && hasLease(each)
+                        && !each.node().equals(node))
+                .findFirst();
+    }
+
+    Optional<NodeStatus> row(NodeId node) {
+        return status.nodes().stream().filter(each -> each.id().equals(node)).findFirst();
+    }
+
+    /** Returns the current name of the node, or its last one if it was deleted. */
+    String nameOf(Presence presence) {
+        return row(presence.node()).map(NodeStatus::name).orElse(presence.host().name());
+    }
+
+    /** Returns whether no report can be expected from a node. That includes one that is not in the node table. */
+    boolean isLost(NodeId node) {
+        return row(node)
+                .map(each -> switch (each.state()) {
+                    case ONLINE, SUSPECT -> false;
+                    case OFFLINE, LEFT -> true;
+                    case UNKNOWN -> each.since().plus(FIRST_CONTACT).isBefore(status.takenAt());
+                })
+                .orElse(true);
+    }
+
+    /** Returns the presences that may run, except on lost nodes where the end of the lease is all that can be known. */
+    Stream<Presence> unconfirmed() {
+        return presences()
+                .filter(Presence::mayRun)
+                .filter(each -> !isLost(each.node())
+                        || each.outlastsNode()
+                        || hasLease(each)
+                        || (each.state() != State.UNANSWERED
+                                && (each.run().hasFence() || each.problem().isPresent())));
+    }
+
+    /** Returns the first presence that keeps the package from starting or halting, and is not expected to clear by itself. */
+    Optional<Presence> obstacle() {
+        return unconfirmed()
+                .filter(each -> each.problem().isPresent()
+                        || (isLost(each.node())
+                                && (each.outlastsNode() || (!desired().run() && !hasLease(each)))))
+                .min(Comparator.comparing(each -> !hasLease(each)));
+    }
+}

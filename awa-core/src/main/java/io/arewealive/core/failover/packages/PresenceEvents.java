@@ -1,0 +1,70 @@
+package io.arewealive.core.failover.packages;
+
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.event.EventType;
+import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.status.Severity;
+import java.util.Optional;
+
+/** The events for changes of a {@link Presence}. Their details give the state of the whole package, from which its history is derived. */
+record PresenceEvents(PackageView view, Presence presence) {
+
+    ClusterEventDraft problem() {
+        String where = holder().map(holder -> " runs on " + holder + ", and may also run on ")
+                .orElse(" is blocked on ");
+        return event(
+                Severity.CRITICAL,
+                holder().isPresent() ? PackageState.DEGRADED : PackageState.BLOCKED,
+                where + node() + ": " + presence.problem().orElseThrow());
+    }
+
+    ClusterEventDraft found() {
+        return event(
+                Severity.WARNING,
+                PackageState.WAITING,
+                " is not stopped on " + node()
+                        + ", which does not hold it; it starts nowhere until it is stopped there");
+    }
+
+    ClusterEventDraft stoppedLate() {
+        return event(
+                Severity.CRITICAL, state(), " was stopped too late on " + node() + ", and may have run on two nodes");
+    }
+
+    ClusterEventDraft resolved() {
+        String what = switch (presence.state()) {
+            case STOPPED -> " is stopped on ";
+            case PRESUMED, OVERRULED -> " counts as stopped on ";
+            case STARTED, CHECKING, FOUND, STOP_FAILED, UNANSWERED -> " is no longer blocked on ";
+        };
+        return event(Severity.INFO, state(), what + node());
+    }
+
+    private PackageState state() {
+        return view.report()
+                .filter(report -> view.isCurrent(report.token()) && (presence.mayRun() || holder().isPresent()))
+                .map(PackageReport::state)
+                .orElse(PackageState.HALTED);
+    }
+
+    private String node() {
+        return view.nameOf(presence);
+    }
+
+    private Optional<String> holder() {
+        return view.startedBeside(presence.node()).map(view::nameOf);
+    }
+
+    private ClusterEventDraft event(Severity severity, PackageState state, String predicate) {
+        return new ClusterEventDraft(
+                EventType.PACKAGE,
+                severity,
+                view.name(),
+                view.name() + predicate,
+                PackageEvents.details(
+                        state,
+                        holder().orElse(node()),
+                        Optional.empty(),
+                        view.desired().run()));
+    }
+}

@@ -1,0 +1,173 @@
+package io.arewealive.core.failover.packages;
+
+import io.arewealive.core.base.values.Backoff;
+import io.arewealive.status.NodeStatus;
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/** Decides when this node probes a package of which it has no run, and stops one that it finds. Not thread-safe. */
+final class ProbeRules {
+    private static final Duration FIRST_RETRY = Duration.ofMillis(200);
+    private static final Duration MAX_RETRY = Duration.ofSeconds(5);
+
+    /** The result of the last probe. */
+    enum Finding {
+        NONE,
+        /** This node has no control for the package, or its status command cannot be run. */
+        UNABLE,
+        STOPPED,
+        /** The package is not stopped: it runs, or its state is unknown. */
+        NOT_STOPPED,
+        /** It is still not stopped after the time that a stop may take. */
+        STOP_FAILED
+    }
+
+    private Finding finding = Finding.NONE;
+    private String problem = "";
+    private long round = PackageView.NO_ROUND;
+    private long requestedRound;
+    private long probeCall;
+    private long stopCall;
+    private boolean isStopDue;
+    private long foundNanos;
+    private OptionalLong firstStopNanos = OptionalLong.empty();
+    private long returnedNanos;
+    private Duration pause = Duration.ZERO;
+    private int stops;
+    private boolean wasNodeInMaintenance;
+
+    void decide(PackageStep step) {
+        PackageView view = step.view();
+        boolean isNodeInMaintenance =
+                view.row(step.self().id()).flatMap(NodeStatus::maintenance).isPresent();
+        if (isCalling()) {
+            return;
+        }
+        if (wasNodeInMaintenance && !isNodeInMaintenance) {
+            round = PackageView.NO_ROUND;
+        }
+        wasNodeInMaintenance = isNodeInMaintenance;
+        if (!view.definition().scripted()) {
+            stopped(view.round());
+        } else if (!step.hasControl()) {
+            unable(view.round());
+        } else if (mayCall(step)) {
+            call(step);
+        }
+    }
+
+    private boolean mayCall(PackageStep step) {
+        boolean isFormerRunOver = !step.local().hasFormerSupervisor()
+                || step.view()
+                        .own()
+                        .filter(own -> own.state() == Presence.State.STOPPED)
+                        .isPresent();
+        return isFormerRunOver
+                && !step.local().isClosing()
+                && (pause.isZero() || step.hasElapsed(returnedNanos, pause));
+    }
+
+    private void call(PackageStep step) {
+        PackageView view = step.view();
+        if (isStopDue && !view.isInMaintenance()) {
+            if (!step.placement().mayFollowerRunHere(view.name()) || step.hasElapsed(foundNanos, step.stopDelay())) {
+                firstStopNanos = OptionalLong.of(firstStopNanos.orElse(step.nanos()));
+                stopCall = step.call(number ->
+                        new PackageDecision.StopStray(number, view.definition().stop()));
+            }
+        } else if (isStray()
+                || (finding != Finding.STOPPED && view.mayRunHere())
+                || (view.round() != PackageView.NO_ROUND && !isStoppedIn(view.round()))) {
+            requestedRound = view.round();
+            probeCall = step.call(number ->
+                    new PackageDecision.Probe(number, view.definition().status()));
+        }
+    }
+
+    void returned(PackageStep step, long number, CallResult result) {
+        if (number == stopCall) {
+            stopCall = 0;
+            isStopDue = false;
+            pause(step, Backoff.after(++stops, FIRST_RETRY, MAX_RETRY));
+        } else if (number == probeCall) {
+            probeCall = 0;
+            probed(step, result);
+        }
+    }
+
+    private void probed(PackageStep step, CallResult result) {
+        if (result.isOk()) {
+            stopped(requestedRound);
+            return;
+        }
+        if (problem.isEmpty()) {
+            step.decide(new PackageDecision.Warn(
+                    result.message() + "; this node does not start it until its status is that of a stopped package"));
+        }
+        problem = result.message();
+        if (result.kind() == CallResult.Kind.IMPAIRED && !isStray()) {
+            unable(requestedRound);
+            pause(step, MAX_RETRY);
+            return;
+        }
+        if (!isStray()) {
+            finding = Finding.NOT_STOPPED;
+            foundNanos = step.nanos();
+        } else if (firstStopNanos.isPresent()
+                && step.hasElapsed(
+                        firstStopNanos.getAsLong(), step.view().definition().stop())) {
+            finding = Finding.STOP_FAILED;
+        }
+        isStopDue = true;
+        pause(step, step.view().isInMaintenance() ? MAX_RETRY : Duration.ZERO);
+    }
+
+    private void pause(PackageStep step, Duration time) {
+        returnedNanos = step.nanos();
+        pause = time;
+    }
+
+    private void unable(long inRound) {
+        if (!isStray()) {
+            finding = Finding.UNABLE;
+            round = inRound;
+        }
+    }
+
+    /** Records that a check which began in this round has found the package stopped. */
+    void stopped(long inRound) {
+        finding = Finding.STOPPED;
+        round = inRound;
+        problem = "";
+        isStopDue = false;
+        firstStopNanos = OptionalLong.empty();
+        stops = 0;
+        pause = Duration.ZERO;
+    }
+
+    Finding finding() {
+        return finding;
+    }
+
+    /** Returns the round of the finding. */
+    long round() {
+        return round;
+    }
+
+    /** Returns why the package does not count as stopped. */
+    String problem() {
+        return problem;
+    }
+
+    boolean isStoppedIn(long current) {
+        return finding == Finding.STOPPED && round == current && !isCalling();
+    }
+
+    boolean isStray() {
+        return finding == Finding.NOT_STOPPED || finding == Finding.STOP_FAILED;
+    }
+
+    boolean isCalling() {
+        return probeCall != 0 || stopCall != 0;
+    }
+}

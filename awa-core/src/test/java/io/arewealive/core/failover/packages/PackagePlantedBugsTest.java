@@ -1,0 +1,100 @@
+package io.arewealive.core.failover.packages;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.consensus.raft.PlantedBug;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks that the simulation of packages notices when a safeguard is taken out. */
+@Tag("R16")
+class PackagePlantedBugsTest {
+    private static final int SEEDS = 600;
+
+    static List<Arguments> bugs() {
+        return List.of(
+                bug(
+                        "a start after a failed fence",
+                        "runs twice",
+                        "FenceRules",
+                        "result = Optional.of(returned);",
+                        "result = Optional.of(CallResult.OK);"),
+                bug(
+                        "a fence of a node that has returned",
+                        "needless fence",
+                        "TakeoverRules",
+                        "if (view.isLost(node)) {",
+                        "if (view.isDefined()) {"),
+                bug(
+                        "a fence of the node that has the name now",
+                        "needless fence",
+                        "TakeoverRules",
+                        "&& namesake(step.view(), presence).isEmpty()",
+                        ""),
+                bug(
+                        "a start before the probes of other nodes",
+                        "runs twice",
+                        "PackageStep",
+                        " && unreported().isEmpty()",
+                        ""),
+                bug(
+                        "no probes after maintenance",
+                        "runs twice",
+                        "PackageView",
+                        "records.revision(PackageRecords.DESIRED_STATES, name)",
+                        "0"),
+                bug(
+                        "a second run that is not reported",
+                        "silent",
+                        "PresenceRules",
+                        "if (next.equals(stored)) {",
+                        "if (next.equals(stored) || next.isStray() && stored.state() == State.PRESUMED) {"),
+                bug("a late stop without an alert", "silent", "PresenceRules", "wasLate && stored", "false && stored"),
+                bug(
+                        "a replaced node that is taken for its successor",
+                        "wrong status",
+                        "PackageView",
+                        ".orElse(true);",
+                        ".orElse(false);"),
+                bug(
+                        "a blocked package that is deleted without force",
+                        "runs twice",
+                        "PackageOperations",
+                        "if (force) {",
+                        "if (true) {"));
+    }
+
+    private static Arguments bug(String name, String violation, String type, String fragment, String replacement) {
+        return Arguments.of(PlantedBug.named(name).in("failover/packages/" + type, fragment, replacement), violation);
+    }
+
+    /** Creating a bug fails if its fragment has changed, which must not go unnoticed until the long test runs. */
+    @Test
+    void allBugsCanBePlanted() {
+        assertFalse(bugs().isEmpty());
+    }
+
+    @ParameterizedTest
+    @MethodSource("bugs")
+    @Tag("long")
+    void detectsPlantedBug(PlantedBug bug, String violation) throws ReflectiveOperationException {
+        LongFunction<Optional<String>> run = bug.plant("failover.packages.PackageSeedRun");
+
+        Optional<String> found = LongStream.range(0, SEEDS)
+                .mapToObj(run)
+                .flatMap(Optional::stream)
+                .filter(each -> each.contains(violation))
+                .findFirst();
+
+        assertTrue(found.isPresent(), "not detected in " + SEEDS + " seeds");
+        System.out.println(bug + ": " + found.get());
+    }
+}

@@ -1,0 +1,49 @@
+package io.arewealive.core.failover.packages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code -Dawa.packages.seed=N} prints the trace of one seed, and {@code -Dawa.packages.seeds=N} sets their number. */
+@Tag("R16")
+class PackageSimulationTest {
+    @Test
+    void keepsGuaranteesUnderRandomFaults() {
+        Long only = Long.getLong("awa.packages.seed");
+        if (only != null) {
+            trace(only);
+            return;
+        }
+        List<String> violations = new ArrayList<>();
+        int fences = 0;
+        int overlaps = 0;
+        int seeds = Integer.getInteger("awa.packages.seeds", 60);
+        for (long seed = 0; seed < seeds; seed++) {
+            var simulation = new PackageSimulation(seed);
+            try {
+                simulation.run();
+            } catch (SimChecks.Violation | RuntimeException e) {
+                violations.add("\nseed " + seed + ": " + e);
+            }
+            fences += simulation.cluster.checks.fences.size();
+            overlaps += simulation.cluster.checks.overlaps();
+        }
+        assertEquals(List.of(), violations);
+        assertTrue(
+                fences > seeds / 4 && overlaps > 0,
+                "too few hard cases: " + fences + " fences, " + overlaps + " overlaps");
+    }
+
+    private static void trace(long seed) {
+        var simulation = new PackageSimulation(seed);
+        try {
+            simulation.run();
+        } finally {
+            simulation.cluster.trace.forEach(System.out::println);
+        }
+    }
+}

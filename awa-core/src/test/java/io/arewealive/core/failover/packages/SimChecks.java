@@ -1,0 +1,147 @@
+package io.arewealive.core.failover.packages;
+
+import static io.arewealive.core.failover.packages.SimCluster.SECOND;
+
+import io.arewealive.node.NodeId;
+import io.arewealive.status.Severity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Checks the guarantees of docs/guarantees.md against what really runs on the simulated hosts. */
+final class SimChecks {
+    /** How long status and alerts may lag behind the truth. */
+    private static final long LAG = 30 * SECOND;
+
+    /** A run of the program on a host, and what may excuse a second one. */
+    private static final class ProgramRun {
+        private long sinceNanos;
+        private boolean isByHand;
+        private boolean isFrozen;
+        private boolean isStopPrevented;
+    }
+
+    /** A start beside the program on another host, whose server then had this incarnation. */
+    private record Overlap(long nanos, SimHost other, long incarnation, ProgramRun run) {}
+
+    /** The calls of fence, as "CALLER fences TARGET". */
+    final List<String> fences = new ArrayList<>();
+
+    private final SimCluster cluster;
+    private final Map<SimHost, ProgramRun> runs = new HashMap<>();
+    private final List<Overlap> overlaps = new ArrayList<>();
+    private final Map<String, Long> lastTrue = new HashMap<>();
+
+    SimChecks(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Thrown when a guarantee is violated. */
+    static final class Violation extends AssertionError {
+        private static final long serialVersionUID = 1L;
+
+        private Violation(String message) {
+            super(message);
+        }
+    }
+
+    void require(boolean holds, String message) {
+        if (!holds) {
+            throw new Violation(message + " at " + cluster.now / 1_000_000 + " ms");
+        }
+    }
+
+    private ProgramRun begin(SimHost host) {
+        var run = new ProgramRun();
+        run.sinceNanos = cluster.now;
+        runs.put(host, run);
+        return run;
+    }
+
+    void startedByHand(SimHost host) {
+        begin(host).isByHand = true;
+    }
+
+    /** Reports that a stop has failed, or that nothing on the host could call it. */
+    void stopPrevented(SimHost host) {
+        runs.getOrDefault(host, new ProgramRun()).isStopPrevented = true;
+    }
+
+    void starting(SimHost host, Presence.Run announced) {
+        host.log("starts the package");
+        for (SimHost other : cluster.running()) {
+            ProgramRun run = runs.get(other);
+            boolean wasAway = !other.isInContactSince(run.sinceNanos);
+            boolean isUnfenced = !cluster.fence.isReal() && !run.isFrozen && run.isStopPrevented;
+            require(
+                    other != host && wasAway && (run.isByHand || isUnfenced),
+                    "runs twice: " + host + " starts beside " + other);
+            overlaps.add(new Overlap(cluster.now, other, other.incarnation(), run));
+        }
+        begin(host).isFrozen = announced.isFrozen();
+    }
+
+    void fencing(SimHost caller, SimHost target) {
+        caller.log("fences " + target);
+        fences.add(caller + " fences " + target);
+        require(caller != target, "needless fence: " + caller + " fences itself");
+        require(!target.isInContactSince(cluster.now - 5 * SECOND), "needless fence: " + target + " is healthy");
+        require(
+                cluster.now - lastTrue.getOrDefault("may run " + target.address, 0L) <= 2 * SECOND,
+                "needless fence: " + target + " has reported its stop");
+    }
+
+    void tick() {
+        Map<NodeId, Presence> presences = PresenceRecords.read(SimCluster.NAME, cluster.records());
+        cluster.hosts.stream()
+                .filter(host -> !presences.containsKey(host.id)
+                        || presences.get(host.id).state() != Presence.State.STOPPED)
+                .forEach(host -> lastTrue.put("may run " + host.address, cluster.now));
+        if (cluster.now % SECOND == 0) {
+            checkStatus();
+            overlaps.forEach(this::checkAlert);
+        }
+    }
+
+    private void checkStatus() {
+        boolean isWatched = cluster.hasQuorum() && cluster.view().round() != PackageView.NO_ROUND;
+        long inContact = cluster.running().stream().filter(SimHost::isInContact).count();
+        boolean isCritical = isWatched && !cluster.criticalProblems().isEmpty();
+        boolean isAnyMute = cluster.hosts.stream().anyMatch(host -> host.isMute);
+        requireSoon(
+                !isWatched || inContact < 2 || isCritical,
+                "silent: it runs on two nodes, and the status has no critical problem");
+        requireSoon(
+                !isWatched
+                        || inContact > 0
+                        || isAnyMute
+                        || !cluster.shown().state().isRunning(),
+                "wrong status: it is shown as running, but runs on no node");
+    }
+
+    private void requireSoon(boolean holds, String message) {
+        if (holds) {
+            lastTrue.put(message, cluster.now);
+        }
+        require(cluster.now - lastTrue.getOrDefault(message, 0L) < LAG, message);
+    }
+
+    /** The server of the other host must have survived to tell of it. */
+    private void checkAlert(Overlap overlap) {
+        boolean isKnown = !overlap.run().isByHand
+                && overlap.other().incarnation() == overlap.incarnation()
+                && cluster.now - overlap.nanos() > LAG
+                && overlap.other().isInContactSince(cluster.now - LAG);
+        require(
+                !isKnown
+                        || cluster.alerts.stream()
+                                .anyMatch(alert -> alert.nanos() >= overlap.nanos() - 2 * SECOND
+                                        && alert.event().severity() == Severity.CRITICAL),
+                "silent: it ran on two nodes without an alert");
+    }
+
+    int overlaps() {
+        return overlaps.size();
+    }
+}

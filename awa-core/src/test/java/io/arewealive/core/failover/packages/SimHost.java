@@ -1,0 +1,223 @@
+package io.arewealive.core.failover.packages;
+
+import static io.arewealive.core.failover.packages.SimCluster.SECOND;
+import static io.arewealive.core.failover.packages.SimCluster.TICK;
+
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/** A simulated machine: what really runs on it, how its control script behaves, and its faults. */
+final class SimHost {
+    enum Word {
+        START,
+        STOP,
+        STATUS,
+        FENCE
+    }
+
+    enum Behavior {
+        SUCCEED,
+        FAIL,
+        HANG
+    }
+
+    /** A call of the script. Its effect takes place when it ends. */
+    static final class ScriptCall {
+        private final Consumer<Boolean> then;
+        private final boolean succeeds;
+        private long remainingNanos;
+
+        private ScriptCall(long nanos, boolean succeeds, Consumer<Boolean> then) {
+            this.remainingNanos = nanos;
+            this.succeeds = succeeds;
+            this.then = then;
+        }
+    }
+
+    private static final long DETECTION = SECOND;
+
+    final SimCluster cluster;
+    final NodeId id;
+    final String address;
+    final Map<Word, Behavior> behaviors = new EnumMap<>(Word.class);
+    final List<SimSupervisor> supervisors = new ArrayList<>();
+    final List<Long> incarnations = new ArrayList<>();
+    String name;
+    Optional<SimServer> server = Optional.empty();
+    boolean programRuns;
+    boolean isRetired;
+    OptionalLong stoppedNanos = OptionalLong.empty();
+
+    /** Whether the node sends heartbeats but takes no part in the log, as with a failed disk. */
+    boolean isMute;
+
+    private final List<ScriptCall> calls = new ArrayList<>();
+    private final Map<String, NodeStatus> rows = new HashMap<>();
+    private long frozenUntil;
+    private long pausedUntil;
+    private long cutUntil;
+    private long lastHeartbeat;
+    private long lastAbsence;
+
+    SimHost(SimCluster cluster, String name, NodeId id, String address) {
+        this.cluster = cluster;
+        this.name = name;
+        this.id = id;
+        this.address = address;
+    }
+
+    void tick() {
+        lastHeartbeat = isServerAwake() && !isCut() ? cluster.now : lastHeartbeat;
+        lastAbsence = isInContact() && cluster.hasQuorum() ? lastAbsence : cluster.now;
+        if (cluster.now < frozenUntil) {
+            return;
+        }
+        for (ScriptCall call : List.copyOf(calls)) {
+            call.remainingNanos -= TICK;
+            if (call.remainingNanos <= 0 && calls.remove(call)) {
+                call.then.accept(call.succeeds);
+            }
+        }
+        List.copyOf(supervisors).forEach(SimSupervisor::tick);
+        server.filter(any -> isServerAwake()).ifPresent(SimServer::tick);
+    }
+
+    ScriptCall call(Word word, Duration limit, Consumer<Boolean> then) {
+        Behavior behavior = behaviors.getOrDefault(word, Behavior.SUCCEED);
+        long nanos = behavior == Behavior.HANG
+                ? limit.toNanos()
+                : cluster.random.nextLong(limit.toNanos() / (word == Word.STATUS ? 4 : 2));
+        var call = new ScriptCall(nanos, behavior == Behavior.SUCCEED, then);
+        calls.add(call);
+        return call;
+    }
+
+    void cancel(ScriptCall call) {
+        calls.remove(call);
+    }
+
+    ScriptCall callStop(Duration limit, Consumer<Boolean> then) {
+        return call(Word.STOP, limit, succeeds -> {
+            log(succeeds ? "stop succeeds" : "stop fails");
+            programRuns &= !succeeds;
+            if (programRuns) {
+                cluster.checks.stopPrevented(this);
+            } else if (stoppedNanos.isEmpty()) {
+                stoppedNanos = OptionalLong.of(cluster.now);
+            }
+            then.accept(!programRuns && behaviors.getOrDefault(Word.STATUS, Behavior.SUCCEED) == Behavior.SUCCEED);
+        });
+    }
+
+    void log(String what) {
+        cluster.log(this + " " + what);
+    }
+
+    boolean isCut() {
+        return isRetired || cluster.now < cutUntil;
+    }
+
+    private boolean isServerAwake() {
+        return server.isPresent() && cluster.now >= Math.max(frozenUntil, pausedUntil);
+    }
+
+    boolean isInContact() {
+        return isServerAwake() && !isCut() && !isMute;
+    }
+
+    /** Returns whether the server has been part of a quorum all the time since then. */
+    boolean isInContactSince(long nanos) {
+        return isInContact() && lastAbsence < nanos;
+    }
+
+    boolean seemsOnline() {
+        return cluster.now - lastHeartbeat < DETECTION;
+    }
+
+    long incarnation() {
+        return incarnations.get(incarnations.size() - 1);
+    }
+
+    NodeStatus row(boolean isOnline) {
+        return rows.computeIfAbsent(
+                name + isOnline,
+                unused -> NodeStatus.COLUMNS.with(
+                        NodeStatus.unknown(id, name, address, 7800, Lifetime.PERMANENT, Instant.EPOCH, ""),
+                        Map.of("status", (isOnline ? NodeState.ONLINE : NodeState.OFFLINE).word())));
+    }
+
+    void startServer() {
+        if (server.isEmpty() && !isRetired) {
+            log("starts its server");
+            incarnations.add(100L * (incarnations.size() + 1) + cluster.hosts.indexOf(this));
+            lastAbsence = cluster.now;
+            server = Optional.of(new SimServer(this));
+        }
+    }
+
+    void killServer() {
+        log("server is killed");
+        server.ifPresent(SimServer::cancelCalls);
+        server = Optional.empty();
+    }
+
+    void killServerAndSupervisor() {
+        killServer();
+        log("supervisor is killed");
+        supervisors.clear();
+        calls.clear();
+        cluster.checks.stopPrevented(this);
+    }
+
+    void powerOff() {
+        killServerAndSupervisor();
+        log("is off");
+        programRuns = false;
+        frozenUntil = 0;
+    }
+
+    /** Suspends the machine with all its processes. */
+    void freeze(long seconds) {
+        log("freezes for " + seconds);
+        frozenUntil = cluster.now + seconds * SECOND;
+        cluster.checks.stopPrevented(this);
+    }
+
+    void pauseServer(long seconds) {
+        log("pauses for " + seconds);
+        pausedUntil = cluster.now + seconds * SECOND;
+    }
+
+    void cut(long seconds) {
+        log("is cut off for " + seconds);
+        cutUntil = cluster.now + seconds * SECOND;
+    }
+
+    void retire() {
+        log("is deleted from the node table");
+        isRetired = true;
+    }
+
+    void startByHand() {
+        log("is started by hand");
+        cluster.checks.startedByHand(this);
+        programRuns = true;
+    }
+
+    @Override
+    public String toString() {
+        return name + (isRetired ? "(old)" : "");
+    }
+}
