@@ -58,7 +58,7 @@ final class EmbeddedWording implements UnaryOperator<String> {
                     "awa check silence " + VALUE + " " + VALUE,
                     "command(\"{level:'checks', command:{action:'silence', group:'$1', type:'$2'}}\")"),
             rule(
-                    "awa (action|check|service)s? (retry|forget|ack|unschedule|promote) " + VALUE,
+                    "awa (action|check|service)s? (retry|forget|cancel|ack|unschedule|promote|demote|switch) " + VALUE,
                     "command(\"{level:'$1s', command:{action:'$2', group:'$3'}}\")"),
             rule("awa keys renew", "command(\"{level:'keys', command:{action:'renew'}}\")"),
             rule("run awa status", "call status()"),

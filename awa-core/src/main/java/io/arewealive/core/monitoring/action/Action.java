@@ -41,6 +41,11 @@ public record Action(
         return is(ActionState.FAILED) || is(ActionState.UNKNOWN);
     }
 
+    /** Returns whether it is a promote that has begun. Even a failed attempt may have made its service a master. */
+    boolean mayHavePromoted() {
+        return order.type() == ActionType.PROMOTE && progress.assignment().isPresent();
+    }
+
     private Action with(ActionProgress next) {
         return new Action(id, order, when, after, options, author, next);
     }
@@ -58,9 +63,9 @@ public record Action(
                         : progress.ended(ActionState.FAILED, why, now));
     }
 
-    /** Returns a copy that has expired before it started. */
-    Action expired(Instant now) {
-        return with(progress.ended(ActionState.FAILED, "it expired before it could start", now));
+    /** Returns a copy that has failed because it must not start. Its retries do not apply. */
+    Action refused(String why, Instant now) {
+        return with(progress.ended(ActionState.FAILED, why, now));
     }
 
     /** Returns a copy after its node failed: waiting for another attempt if it is idempotent. */
@@ -73,8 +78,9 @@ public record Action(
         return progress.attempt() < MAX_ATTEMPTS_AFTER_NODE_FAILURE ? with(progress.again(why, now)) : failed(why, now);
     }
 
-    /** Returns a copy without previous attempts. */
+    /** Returns a copy without previous attempts. A promote that has begun remains recognizable. */
     public Action retried(Instant now) {
-        return with(ActionProgress.initial(now));
+        Optional<Assignment> last = mayHavePromoted() ? progress.assignment() : Optional.empty();
+        return with(new ActionProgress(ActionState.WAITING, now, 1, last, Optional.empty()));
     }
 }

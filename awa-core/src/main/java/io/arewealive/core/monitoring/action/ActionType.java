@@ -1,5 +1,6 @@
 package io.arewealive.core.monitoring.action;
 
+import io.arewealive.core.monitoring.service.ServiceInfo;
 import io.arewealive.heartbeat.StateCode;
 import java.util.Arrays;
 import java.util.Locale;
@@ -46,6 +47,30 @@ public enum ActionType {
     /** Returns the state that is shown for the target while the action is running. */
     public StateCode stateWhileRunning() {
         return stateWhileRunning;
+    }
+
+    /** Returns the role that the service has after the action; empty if the action does not change it. */
+    public Optional<String> role() {
+        return switch (this) {
+            case PROMOTE -> Optional.of(ServiceInfo.MASTER);
+            case DEMOTE -> Optional.of(ServiceInfo.SLAVE);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns what an operator can do about an action of this type that went wrong. */
+    public String remedy(long id) {
+        String otherwise =
+                switch (this) {
+                    case PROMOTE -> "if you are sure that the service is not a master: awa action cancel " + id;
+                    case DEMOTE ->
+                        "if the service remains the master: awa action cancel " + id
+                                + "; if you are sure that it is no longer one: awa action forget " + id;
+                    default ->
+                        "to continue without it: awa action forget " + id
+                                + "; to remove the actions that wait for it, too: awa action cancel " + id;
+                };
+        return "to run it again: awa action retry " + id + "; " + otherwise;
     }
 
     /** Returns whether the action completes only when the service responds. */

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  *
  * @param actions the actions by id
  * @param available the available nodes that can run actions
- * @param states the states of services and instances, by key
+ * @param states the states of services and instances, by key, with their current roles
  * @param isInMaintenance tells by its key whether a resource is in maintenance
  * @param isStopped tells by its key whether a resource was stopped by an action
  * @param nodes the nodes in the node table
@@ -51,8 +51,10 @@ public record ActionsSnapshot(
         List<Action> next = new ArrayList<>();
         for (Action action : actions.values()) {
             if (action.is(ActionState.WAITING)) {
-                if (action.options().expires().filter(end -> !end.isAfter(now)).isPresent()) {
-                    ifDecidedHere(action, self).map(mine -> mine.expired(now)).ifPresent(next::add);
+                Optional<String> refusal = refusal(action);
+                if (refusal.isPresent()) {
+                    Action refused = action.refused(refusal.get(), now);
+                    ifDecidedHere(refused, self).ifPresent(next::add);
                 } else if (waitsFor(action).isEmpty()
                         && assignee(action)
                                 .filter(who -> who.node().equals(self.node()))
@@ -68,6 +70,29 @@ public record ActionsSnapshot(
             }
         }
         return next;
+    }
+
+    /** Returns the rules for changes of masters. */
+    public MasterRules masterRules() {
+        return new MasterRules(states, actions.values());
+    }
+
+    /** Returns why a waiting action fails without being run. */
+    private Optional<String> refusal(Action action) {
+        if (action.options().expires().filter(end -> !end.isAfter(now)).isPresent()) {
+            return Optional.of("it expired before it could start");
+        }
+        ActionOrder order = action.order();
+        if (order.type() == ActionType.PROMOTE && delay(action).isEmpty()) {
+            return masterRules().promoteRefusal(order.key());
+        }
+        if (order.type() == ActionType.DEMOTE
+                && action.when().isEmpty()
+                && delay(action).isEmpty()
+                && assignee(action).isEmpty()) { // the host of the master may be lost, so an operator must decide
+            return Optional.of("no node that is online has " + setting(order));
+        }
+        return Optional.empty();
     }
 
     /** Returns the action if this node is the one that decides about it because no node is running it. */
@@ -90,6 +115,14 @@ public record ActionsSnapshot(
 
     /** Returns what a waiting action is waiting for; empty if it can start. */
     public Optional<String> waitsFor(Action action) {
+        return delay(action)
+                .or(() -> assignee(action).isPresent()
+                        ? Optional.empty()
+                        : Optional.of("for a node that can do it: none that is online has " + setting(action.order())));
+    }
+
+    /** Returns what an action is waiting for, other than a node that can run it. */
+    private Optional<String> delay(Action action) {
         return before(action)
                 .or(() -> busy(action))
                 .or(() -> action.when()
@@ -100,7 +133,7 @@ public record ActionsSnapshot(
                         .map(unused ->
                                 "until the maintenance of " + action.order().name() + " is over"))
                 .or(() -> retryDelay(action))
-                .or(() -> assignee(action).isPresent() ? Optional.empty() : Optional.of(noNode(action.order())));
+                .or(() -> masterRules().waitsFor(action));
     }
 
     private Optional<String> before(Action action) {
@@ -111,8 +144,7 @@ public record ActionsSnapshot(
         long before = former.id();
         return Optional.of(
                 former.isStuck()
-                        ? "for action " + before + ", which went wrong: awa action retry " + before + ", forget "
-                                + before + " to continue without it, or cancel " + before
+                        ? "for action " + before + ", which went wrong; " + former.order().type().remedy(before)
                         : "for action " + before);
     }
 
@@ -159,9 +191,8 @@ public record ActionsSnapshot(
                 : Optional.empty();
     }
 
-    private static String noNode(ActionOrder order) {
-        return "for a node that can do it: none that is online has awa."
-                + order.level().word() + "." + order.name() + "." + order.type().word();
+    private static String setting(ActionOrder order) {
+        return "awa." + order.level().word() + "." + order.name() + "." + order.type().word();
     }
 
     /**

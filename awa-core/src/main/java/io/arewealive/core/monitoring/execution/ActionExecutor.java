@@ -14,10 +14,10 @@ import io.arewealive.core.monitoring.action.ActionType;
 import io.arewealive.core.monitoring.action.ActionsSnapshot;
 import io.arewealive.core.monitoring.registry.ActionRecords;
 import io.arewealive.core.monitoring.registry.RegistrySnapshot;
-import io.arewealive.core.monitoring.registry.ServiceRecords;
 import io.arewealive.core.monitoring.service.DesiredServiceState;
 import io.arewealive.core.monitoring.service.ServiceDefinition;
-import io.arewealive.core.monitoring.service.ServiceInfo;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordType;
 import io.arewealive.core.records.StoredRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.StateCode;
@@ -107,16 +107,19 @@ public final class ActionExecutor implements AutoCloseable {
     private synchronized void update() {
         NodeSnapshot snapshot = context.snapshot().get();
         ClusterStatus status = snapshot.status();
-        if (!snapshot.joined() || !status.quorum()) {
+        RecordSnapshot all = context.records().snapshot();
+        if (!snapshot.joined() || !status.quorum() || !all.isComplete()) {
             return;
         }
-        RegistrySnapshot records = RegistrySnapshot.of(context.records().snapshot());
+        RegistrySnapshot records = RegistrySnapshot.of(all);
         ActionsSnapshot actions = records.actionsSnapshot(status, context.wall().get());
         var self = new Assignment(status.viewerId(), status.viewer(), context.incarnation());
         attempts.keySet().removeIf(id -> !isMine(actions.actions().get(id), self));
         for (Action next : actions.next(self)) {
-            if (!next.is(ActionState.RUNNING) || attempts.size() < MAX_RUNNING) {
+            if (!next.is(ActionState.RUNNING)) {
                 write(records, next, next.isStuck() ? List.of(ActionEvents.failed(next)) : List.of());
+            } else if (attempts.size() < MAX_RUNNING) {
+                claim(all, actions, next);
             }
         }
         actions.actions().forEach((id, action) -> {
@@ -124,6 +127,29 @@ public final class ActionExecutor implements AutoCloseable {
                 startOrComplete(action, records);
             }
         });
+    }
+
+    /**
+     * Writes that this node runs an action. For a change of a role, the write fails if another one in the group has been added, begun or
+     * completed since the snapshot: two promotes that are each allowed alone must not both start.
+     */
+    private void claim(RecordSnapshot all, ActionsSnapshot actions, Action started) {
+        List<KvWrite> writes = new ArrayList<>();
+        String name = ActionRecords.name(started.id());
+        writes.add(ActionRecords.ACTIONS.writeAt(all.revision(ActionRecords.ACTIONS, name), name, started));
+        if (started.order().type().role().isPresent()) {
+            writes.add(unchanged(all, ActionRecords.LAST_ID, ""));
+            for (Action other : actions.masterRules().roleChanges(started.order().key())) {
+                if (other.id() != started.id()) {
+                    writes.add(unchanged(all, ActionRecords.ACTIONS, ActionRecords.name(other.id())));
+                }
+            }
+        }
+        submit(started.id(), writes, List.of());
+    }
+
+    private static KvWrite unchanged(RecordSnapshot all, RecordType<?> type, String name) {
+        return new KvWrite.RequireRevision(type.key(name), all.revision(type, name));
     }
 
     private static boolean isMine(@Nullable Action action, Assignment self) {
@@ -243,20 +269,11 @@ public final class ActionExecutor implements AutoCloseable {
         if (changes) {
             next = desired.stopped(action.order().type().expectsStopped());
         }
-        if (action.order().type() == ActionType.PROMOTE || action.order().type() == ActionType.DEMOTE) {
-            next = next.withRole(action.order().type() == ActionType.PROMOTE ? ServiceInfo.MASTER : ServiceInfo.SLAVE);
-        }
+        next = action.order().type().role().map(next::withRole).orElse(next);
         if (changes || !next.equals(desired)) { // the node that monitors it notices this write and probes it at once
-            writes.add(write(records, key, next));
+            writes.add(records.desiredStateWrite(key, next));
         }
         submit(action.id(), writes, notices);
-    }
-
-    private static KvWrite write(RegistrySnapshot records, String key, DesiredServiceState desired) {
-        long revision = Optional.ofNullable(records.desiredStates().get(key))
-                .map(StoredRecord::revision)
-                .orElse(0L);
-        return ServiceRecords.DESIRED_STATES.writeAt(revision, key, desired);
     }
 
     private void write(RegistrySnapshot records, Action next, List<ClusterEventDraft> notices) {

@@ -5,9 +5,12 @@ import io.arewealive.core.monitoring.action.Action;
 import io.arewealive.core.monitoring.action.ActionEvents;
 import io.arewealive.core.monitoring.action.ActionProgress;
 import io.arewealive.core.monitoring.action.ActionRequest;
+import io.arewealive.core.monitoring.action.ActionType;
 import io.arewealive.core.monitoring.action.ActionsSnapshot;
+import io.arewealive.core.monitoring.action.MasterRules;
 import io.arewealive.core.monitoring.registry.ActionRecords;
 import io.arewealive.core.monitoring.registry.RegistrySnapshot;
+import io.arewealive.core.monitoring.service.ServiceInfo;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RecordUpdates.Computed;
@@ -15,6 +18,7 @@ import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.records.StoredRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.kv.KvWrite;
+import io.arewealive.status.ClusterStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,12 +51,18 @@ public record ActionOperations(OperationContext context) {
     /** Adds actions, and returns them as they are stored. */
     public List<Action> add(List<ActionRequest> requests) {
         Instant now = context.clock().get();
+        ClusterStatus status = context.status().get();
         return context.updates().compute(records -> {
             SortedMap<Long, StoredRecord<Action>> queued = queued(records);
             if (queued.size() + requests.size() > MAX_ACTIONS) {
                 throw new RejectedException(queued.size() + " actions are in the queue, and the maximum is "
                         + MAX_ACTIONS + "; see awa action list and awa action clear");
             }
+            MasterRules rules = RegistrySnapshot.of(records).actionsSnapshot(status, now).masterRules();
+            requests.stream() // the write of the last id fails if another switch is added meanwhile
+                    .map(ActionRequest::order)
+                    .filter(order -> order.type() == ActionType.PROMOTE && order.counterpart().isPresent())
+                    .forEach(order -> rejectIf(rules.switchRefusal(order.key())));
             long lastId = records.find(ActionRecords.LAST_ID, "").orElse(0L);
             List<Action> added = new ArrayList<>();
             for (ActionRequest request : requests) {
@@ -64,7 +74,7 @@ public record ActionOperations(OperationContext context) {
                         request.follows() ? OptionalLong.of(id - 1) : predecessor(request, queued.values(), added),
                         request.options(),
                         context.author(),
-                        ActionProgress.initial(now)));
+                        initialProgress(request, rules.actions(), now)));
             }
             List<KvWrite> writes = new ArrayList<>();
             writes.add(ActionRecords.LAST_ID.writeAt(
@@ -75,6 +85,21 @@ public record ActionOperations(OperationContext context) {
             return new Computed<>(
                     List.copyOf(added), new Change(writes, List.of(ActionEvents.requested(context.author(), added))));
         });
+    }
+
+    static void rejectIf(Optional<String> refusal) {
+        if (refusal.isPresent()) {
+            throw new RejectedException(refusal.get());
+        }
+    }
+
+    /** An action that replaces a failed one begins like a retry of it. */
+    private static ActionProgress initialProgress(ActionRequest request, Collection<Action> queued, Instant now) {
+        return queued.stream()
+                .filter(action -> action.isStuck() && action.order().equals(request.order()))
+                .findFirst()
+                .map(stuck -> stuck.retried(now).progress())
+                .orElseGet(() -> ActionProgress.initial(now));
     }
 
     /**
@@ -131,9 +156,21 @@ public record ActionOperations(OperationContext context) {
         });
     }
 
-    /** Removes an action. Actions that wait for it continue. */
+    /**
+     * Removes an action. Actions that wait for it continue. For a demote that went wrong, the operator thereby confirms that the service is
+     * no longer a master.
+     */
     public Action forget(long id) {
-        return change(id, "continues without", (action, queued) -> List.of(remove(id, queued)));
+        return change(id, "continues without", (action, queued) -> {
+            if (action.order().type() != ActionType.DEMOTE || !action.isStuck()) {
+                return List.of(remove(id, queued));
+            }
+            RegistrySnapshot registry = context.registry();
+            String key = action.order().key();
+            return List.of(
+                    registry.desiredStateWrite(key, registry.desiredState(key).withRole(ServiceInfo.SLAVE)),
+                    remove(id, queued));
+        });
     }
 
     /** Removes an action and all that wait for it. */

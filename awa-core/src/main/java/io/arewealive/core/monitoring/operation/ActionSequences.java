@@ -92,7 +92,7 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
                             && slave.cluster().equals(master.cluster())
                             && can(Level.SERVICES, ActionType.PROMOTE, slave.name()))
                     .findFirst()
-                    .ifPresent(slave -> switchMaster(master, slave, steps));
+                    .ifPresent(slave -> addSwitch(master, slave, steps));
             restart(master, steps);
         });
         return steps;
@@ -106,16 +106,15 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
     /** Makes a slave the master, and the master a slave. */
     List<ActionRequest> switchMaster(ServiceStatus master, ServiceStatus slave) {
         List<ActionRequest> steps = new ArrayList<>();
-        switchMaster(master, slave, steps);
+        addSwitch(master, slave, steps);
         return steps;
     }
 
-    private void switchMaster(ServiceStatus master, ServiceStatus slave, List<ActionRequest> steps) {
-        if (can(Level.SERVICES, ActionType.DEMOTE, master.name())) {
-            steps.add(new ActionRequest(
-                    new ActionOrder(Level.SERVICES, ActionType.DEMOTE, master.name(), Optional.of(slave.name())),
-                    !steps.isEmpty()));
-        }
+    /** If no node can demote the master, that step fails, and an operator confirms that it was done in another way. */
+    private static void addSwitch(ServiceStatus master, ServiceStatus slave, List<ActionRequest> steps) {
+        steps.add(new ActionRequest(
+                new ActionOrder(Level.SERVICES, ActionType.DEMOTE, master.name(), Optional.of(slave.name())),
+                !steps.isEmpty()));
         steps.add(new ActionRequest(
                 new ActionOrder(Level.SERVICES, ActionType.PROMOTE, slave.name(), Optional.of(master.name())),
                 !steps.isEmpty()));

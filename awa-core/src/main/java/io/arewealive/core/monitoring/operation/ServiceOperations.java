@@ -6,6 +6,7 @@ import io.arewealive.core.monitoring.action.ActionOptions;
 import io.arewealive.core.monitoring.action.ActionOrder;
 import io.arewealive.core.monitoring.action.ActionRequest;
 import io.arewealive.core.monitoring.action.ActionType;
+import io.arewealive.core.monitoring.action.MasterRules;
 import io.arewealive.core.monitoring.registry.RegistrySnapshot;
 import io.arewealive.core.monitoring.registry.ServiceRecords;
 import io.arewealive.core.monitoring.service.Level;
@@ -44,6 +45,12 @@ public record ServiceOperations(OperationContext context) {
         return request(selection, options, (selected, sequences) -> {
             List<String> unable = unable(Level.SERVICES, type, names(selected), sequences);
             requireAble(Level.SERVICES, type, unable, selected.size());
+            if (type == ActionType.PROMOTE) { // only for an early answer: the rule is applied when the action starts
+                MasterRules rules = sequences.actions().masterRules();
+                names(selected).stream()
+                        .filter(name -> !unable.contains(name))
+                        .forEach(name -> ActionOperations.rejectIf(rules.promoteRefusal(Level.SERVICES.key(name))));
+            }
             return selected.stream()
                     .filter(service -> !unable.contains(service.name()))
                     .flatMap(service -> sequences.of(type, service).stream())
@@ -86,6 +93,7 @@ public record ServiceOperations(OperationContext context) {
                         + selected.stream().map(ServiceStatus::name).collect(Collectors.joining(", "))
                         + " is a running slave that can be promoted; set awa.services."
                         + selected.get(0).name() + ".promote in the settings of a node"));
+        ActionOperations.rejectIf(sequences.actions().masterRules().switchRefusal(Level.SERVICES.key(slave.name())));
         ServiceStatus master = context.status().get().sections().of(Section.SERVICES).stream()
                 .filter(ActionSequences::isMaster)
                 .filter(service ->

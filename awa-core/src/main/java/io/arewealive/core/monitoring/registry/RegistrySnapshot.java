@@ -11,6 +11,7 @@ import io.arewealive.core.monitoring.service.ScheduledCheck;
 import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.StoredRecord;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -128,12 +129,23 @@ public record RegistrySnapshot(
                 .orElse(DesiredServiceState.DEFAULT);
     }
 
+    /** Returns a write that replaces the desired state of a resource unless it has changed since this snapshot. */
+    public KvWrite desiredStateWrite(String key, DesiredServiceState desired) {
+        StoredRecord<DesiredServiceState> stored = desiredStates.get(key);
+        return ServiceRecords.DESIRED_STATES.writeAt(stored == null ? 0 : stored.revision(), key, desired);
+    }
+
+    /** The role that an action has given a service overrides the one in its settings. */
+    ServiceRecord withCurrentRole(String key, ServiceRecord record) {
+        return desiredState(key).role().map(record::withRole).orElse(record);
+    }
+
     /** Returns the input for decisions about actions. */
     public ActionsSnapshot actionsSnapshot(ClusterStatus status, Instant now) {
         SortedMap<Long, Action> readable = new TreeMap<>();
         actions.forEach((id, read) -> read.record().ifPresent(action -> readable.put(id, action)));
         Map<String, ServiceRecord> known = new HashMap<>();
-        states.forEach((key, read) -> read.record().ifPresent(record -> known.put(key, record)));
+        states.forEach((key, read) -> read.record().ifPresent(record -> known.put(key, withCurrentRole(key, record))));
         return new ActionsSnapshot(
                 readable,
                 availableProbers(status),

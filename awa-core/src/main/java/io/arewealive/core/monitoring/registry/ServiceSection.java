@@ -5,6 +5,7 @@ import io.arewealive.core.monitoring.action.Action;
 import io.arewealive.core.monitoring.action.ActionProgress.Assignment;
 import io.arewealive.core.monitoring.action.ActionType;
 import io.arewealive.core.monitoring.action.ActionsSnapshot;
+import io.arewealive.core.monitoring.action.MasterRules;
 import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.LocalCheck;
 import io.arewealive.core.monitoring.service.Prober;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -286,15 +288,10 @@ public final class ServiceSection {
         Optional<String> node = monitoringNode(key, actions, status);
         boolean isKnown = status.quorum() && node.isPresent();
         Optional<StateCode> step = isKnown ? overridingState(key, record, page, actions) : Optional.empty();
-        ServiceInfo info = record.info();
+        ServiceInfo info = page.withCurrentRole(key, record).info();
         return new ResourceStatus(
                 key,
-                new ServiceInfo(
-                        info.kind(),
-                        info.mode(),
-                        page.desiredState(key).role().orElse(info.role()),
-                        info.cluster(),
-                        info.host()),
+                info,
                 isKnown ? step.orElse(record.code()) : StateCode.UNKNOWN,
                 isKnown ? record.since() : unknownSince(key, record, status),
                 isKnown && step.isEmpty() ? record.previous() : Optional.of(record.code()),
@@ -422,11 +419,31 @@ public final class ServiceSection {
                         check.cause(),
                         "repair it on that node; to acknowledge the problem: awa check ack " + check.name())));
         List<Problem> listed = summarized(problems);
+        listed.addAll(severalMasters(sections.of(Section.SERVICES)));
         sections.of(Section.ACTIONS).stream()
                 .filter(action -> action.state() == ActionState.FAILED || action.state() == ActionState.UNKNOWN)
                 .limit(MAX_PROBLEMS)
                 .forEach(action -> listed.add(stuckAction(action)));
         return listed;
+    }
+
+    private static List<Problem> severalMasters(List<ServiceStatus> services) {
+        Map<List<String>, List<String>> byGroup = new LinkedHashMap<>();
+        for (ServiceStatus service : services) {
+            if (service.role().equals(ServiceInfo.MASTER)) {
+                byGroup.computeIfAbsent(List.of(service.kind(), service.cluster()), unused -> new ArrayList<>())
+                        .add(service.name());
+            }
+        }
+        return byGroup.values().stream()
+                .filter(names -> names.size() > 1)
+                .limit(MAX_PROBLEMS)
+                .map(names -> new Problem(
+                        Severity.CRITICAL,
+                        "services",
+                        MasterRules.severalMasters(names),
+                        MasterRules.SEVERAL_MASTERS_REMEDY))
+                .toList();
     }
 
     private static Problem problem(
@@ -447,8 +464,7 @@ public final class ServiceSection {
                 "action " + action.id(),
                 action.action() + " " + action.name() + " went wrong: "
                         + action.problem().orElse(""),
-                "to run it again: awa action retry " + action.id() + "; to continue without it: awa action forget "
-                        + action.id());
+                ActionType.find(action.action()).orElseThrow().remedy(action.id()));
     }
 
     private static List<Problem> summarized(List<Problem> problems) {

@@ -24,4 +24,11 @@ public record ServiceRecord(
         Optional<String> problem,
         boolean flapping,
         Instant monitoredSince,
-        boolean suppressed) {}
+        boolean suppressed) {
+
+    /** Returns a copy with another role. */
+    public ServiceRecord withRole(String role) {
+        var changed = new ServiceInfo(info.kind(), info.mode(), role, info.cluster(), info.host());
+        return new ServiceRecord(changed, code, since, previous, problem, flapping, monitoredSince, suppressed);
+    }
+}
