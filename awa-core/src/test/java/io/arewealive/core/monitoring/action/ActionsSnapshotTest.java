@@ -210,6 +210,18 @@ class ActionsSnapshotTest {
         assertEquals(1, nextOn("b").size(), "without another node, the one on the instance itself stops it");
     }
 
+    @Test
+    void onlyConditionalActionWaitsForMaintenanceOfInstanceOfService() {
+        setState("service/web", "127.0.0.2", StateCode.STOPPED);
+        setState("instance/vm", "127.0.0.2", StateCode.RUNNING);
+        inMaintenance.add("instance/vm");
+        var stopped = new ActionCondition(Level.SERVICES, "127.0.0.2", "stopped");
+        add(order("start", "web"), Optional.of(stopped), OptionalLong.empty(), ActionOptions.DEFAULT);
+        add(order("start", "web"), Optional.empty(), OptionalLong.empty(), ActionOptions.DEFAULT);
+
+        assertEquals(List.of(2L), nextOnAllNodes().stream().map(Action::id).toList());
+    }
+
     private static ActionOrder order(String type, String name) {
         return new ActionOrder(Level.SERVICES, ActionType.find(type).orElseThrow(), name);
     }
