@@ -129,11 +129,36 @@ public record ActionsSnapshot(
                         .filter(condition -> !isFulfilled(condition))
                         .map(wanted -> "until " + wanted.text()))
                 .or(() -> action.when()
-                        .filter(unused -> isInMaintenance.test(action.order().key()))
-                        .map(unused ->
-                                "until the maintenance of " + action.order().name() + " is over"))
+                        .flatMap(unused -> maintenance(action))
+                        .map(name -> "until the maintenance of " + name + " is over"))
                 .or(() -> retryDelay(action))
                 .or(() -> masterRules().waitsFor(action));
+    }
+
+    /** Returns the name of what is in maintenance: the target, its instance, a node on its host, or the node that would run the action. */
+    private Optional<String> maintenance(Action action) {
+        String key = action.order().key();
+        if (isInMaintenance.test(key)) {
+            return Optional.of(action.order().name());
+        }
+        Optional<String> host = hostOf(key);
+        Optional<NodeId> runner = assignee(action).map(Prober::node);
+        return states.keySet().stream()
+                .filter(other -> Level.of(other) == Level.INSTANCES && isInMaintenance.test(other))
+                .filter(instance -> host.isPresent() && host.equals(hostOf(instance)))
+                .map(Level::nameIn)
+                .findFirst()
+                .or(() -> nodes.stream()
+                        .filter(node -> node.maintenance().isPresent())
+                        .filter(node -> host.equals(Optional.of(node.host())) || runner.equals(Optional.of(node.id())))
+                        .map(NodeStatus::name)
+                        .findFirst());
+    }
+
+    private Optional<String> hostOf(String key) {
+        return Optional.ofNullable(states.get(key))
+                .map(record -> record.info().host())
+                .filter(host -> !host.isEmpty());
     }
 
     private Optional<String> before(Action action) {
@@ -201,8 +226,7 @@ public record ActionsSnapshot(
      */
     private Optional<Prober> assignee(Action action) {
         String key = action.order().key();
-        Optional<String> host =
-                Optional.ofNullable(states.get(key)).map(record -> record.info().host());
+        Optional<String> host = hostOf(key);
         boolean wantsHost = action.order().level() == Level.SERVICES;
         return available.stream()
                 .filter(prober -> prober.can(action.order().type().word(), key))

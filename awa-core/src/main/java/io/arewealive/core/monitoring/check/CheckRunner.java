@@ -23,9 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Runs checks on this node, and their actions if the node allows that. Thread-safe. */
+/** Runs checks on this node, and their actions if the node allows that and is not in maintenance. Thread-safe. */
 final class CheckRunner {
 
     private static final AsyncLogger LOG = AsyncLogger.of(CheckRunner.class);
@@ -42,6 +43,7 @@ final class CheckRunner {
     private final ActionLedger ledger;
     private final Executor probeThreads;
     private final Supplier<Instant> wall;
+    private final BooleanSupplier isInMaintenance;
 
     private final AtomicLong refused = new AtomicLong();
     /** The reason that was last logged for refusing the action of a scheduled check, by the name of the check. */
@@ -56,7 +58,8 @@ final class CheckRunner {
             ActionPolicy policy,
             ActionLedger ledger,
             Executor probeThreads,
-            Supplier<Instant> wall) {
+            Supplier<Instant> wall,
+            BooleanSupplier isInMaintenance) {
         this.node = node;
         this.kinds = kinds;
         this.context = context;
@@ -64,6 +67,7 @@ final class CheckRunner {
         this.ledger = ledger;
         this.probeThreads = probeThreads;
         this.wall = wall;
+        this.isInMaintenance = isInMaintenance;
     }
 
     /** Returns how many actions were refused because the settings of this node do not allow them. */
@@ -140,6 +144,9 @@ final class CheckRunner {
             return with(failed, failed.state(), verdict.refusal(), Optional.empty());
         }
         reportedRefusals.remove(check.name());
+        if (isInMaintenance.getAsBoolean()) {
+            return with(failed, failed.state(), "not run: " + node + " is in maintenance", Optional.empty());
+        }
         String actionKey = check.name() + "/"
                 + Integer.toHexString(
                         action.hashCode()); // a corrected action does not wait for the cooldown of the wrong one

@@ -89,12 +89,18 @@ public final class CheckService implements AutoCloseable {
                 new ActionPolicy(rules.cluster(), rules.exec(), rules.keys()),
                 ledger,
                 probeThreads,
-                context.wall());
+                context.wall(),
+                () -> isInMaintenance(context.snapshot().get().status()));
         this.receiver = new CheckReceiver(
                 threads.node(), questions, distributor, runner, ledger, executor, clock, context.wall());
         questions.answer(CheckDistributor.TOPIC, receiver::receive);
         questions.answer(CheckReceiver.PARTS, (from, bytes) -> receive(bytes, CheckRunState::addPartialResults));
         questions.answer(CheckReceiver.RESULTS, (from, bytes) -> receive(bytes, CheckRunState::addResults));
+    }
+
+    private static boolean isInMaintenance(ClusterStatus status) {
+        return status.nodes().stream()
+                .anyMatch(node -> node.id().equals(status.viewerId()) && node.maintenance().isPresent());
     }
 
     /** Adds results of a node to a run. */
@@ -166,6 +172,9 @@ public final class CheckService implements AutoCloseable {
 
     /** Starts checks from the store that this node has not received. Returns immediately. Thread-safe. */
     public void snapshotChanged() {
+        if (!context.snapshot().get().joined()) {
+            return; // a node that is catching up may not know of its maintenance yet
+        }
         context.records().snapshot().all(CheckBatch.RECORDS).forEach((id, batch) -> {
             if (!receiver.hasReceived(id)) {
                 batch.record().ifPresent(receiver::runStored);
