@@ -260,7 +260,6 @@ public final class ActionExecutor implements AutoCloseable {
     /** Deletes a completed action, publishes an event, and updates the desired state of its target. */
     private void finish(RegistrySnapshot records, Action action, List<ClusterEventDraft> notices) {
         List<KvWrite> writes = new ArrayList<>();
-        writes.add(ActionRecords.ACTIONS.deleteAt(revision(records, action), ActionRecords.name(action.id())));
         String key = action.order().key();
         DesiredServiceState desired = records.desiredState(key);
         DesiredServiceState next = desired;
@@ -273,6 +272,8 @@ public final class ActionExecutor implements AutoCloseable {
         if (changes || !next.equals(desired)) { // the node that monitors it notices this write and probes it at once
             writes.add(records.desiredStateWrite(key, next));
         }
+        // Last: a snapshot may end within a transaction, and must contain the action or the new role.
+        writes.add(ActionRecords.ACTIONS.deleteAt(revision(records, action), ActionRecords.name(action.id())));
         submit(action.id(), writes, notices);
     }
 

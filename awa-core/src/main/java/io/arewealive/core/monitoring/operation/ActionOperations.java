@@ -77,11 +77,12 @@ public record ActionOperations(OperationContext context) {
                         initialProgress(request, rules.actions(), now)));
             }
             List<KvWrite> writes = new ArrayList<>();
-            writes.add(ActionRecords.LAST_ID.writeAt(
-                    records.revision(ActionRecords.LAST_ID, ""), "", lastId + added.size()));
             added.forEach(
                     action -> writes.add(ActionRecords.ACTIONS.writeAt(0, ActionRecords.name(action.id()), action)));
             writes.addAll(replaced(added, queued));
+            // Last: a snapshot may end within a transaction, and one with this id must contain the new actions.
+            writes.add(ActionRecords.LAST_ID.writeAt(
+                    records.revision(ActionRecords.LAST_ID, ""), "", lastId + added.size()));
             return new Computed<>(
                     List.copyOf(added), new Change(writes, List.of(ActionEvents.requested(context.author(), added))));
         });
