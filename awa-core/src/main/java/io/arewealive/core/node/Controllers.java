@@ -79,9 +79,9 @@ final class Controllers {
         var probeContext = new ProbeContext(
                 exec, new ProbeContext.AccessibleFiles(allowed.roots(), allowed.maxFileBytes()), resources.status());
         this.checks = closing.add(checks(allowed, probeTypes, probeContext, resources));
-        var definitions = new ServiceDefinitions(config, probeTypes, probeContext);
+        var definitions = new ServiceDefinitions(threads, config, probeTypes, probeContext);
         var scheduled =
-                new ScheduledChecks(checks, threads.node(), config.identity().host());
+                new ScheduledChecks(checks, threads, config.identity().host());
         this.services = closing.add(
                 new ServiceMonitor(threads, definitions.of(config), List.of(definitions, scheduled), context));
         this.executor = closing.add(new ActionExecutor(threads, services::find, context));

@@ -1,5 +1,6 @@
 package io.arewealive.core.node;
 
+import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.base.values.UrlHost;
 import io.arewealive.core.monitoring.action.ActionType;
@@ -39,6 +40,7 @@ final class ServiceDefinitions implements DefinitionSource {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(3);
     private static final int DEFAULT_RETRIES = 2;
 
+    private final Threads threads;
     private final ProbeContext context;
     private final ProbeTypes probeTypes;
     private final Duration defaultInterval;
@@ -46,7 +48,8 @@ final class ServiceDefinitions implements DefinitionSource {
     private List<ServiceDefinition> stored = List.of();
 
     /** @param probeContext the resources of this node that probes may use */
-    ServiceDefinitions(AwaConfig config, ProbeTypes kinds, ProbeContext probeContext) {
+    ServiceDefinitions(Threads threads, AwaConfig config, ProbeTypes kinds, ProbeContext probeContext) {
+        this.threads = threads;
         this.probeTypes = kinds;
         this.context = probeContext;
         this.defaultInterval =
@@ -75,6 +78,8 @@ final class ServiceDefinitions implements DefinitionSource {
                     now.add(service(ServiceSettings.forAllNodes(name, settings)));
                 } catch (IllegalArgumentException e) {
                     // written by another version, or this node does not support the probe
+                } catch (Throwable e) { // thrown by the provider of the probe
+                    threads.failed("the definition of service " + name, "is skipped", e);
                 }
             }));
             read = latest;

@@ -205,11 +205,11 @@ public record ActionsSnapshot(
 
     private Optional<String> retryDelay(Action action) {
         int failures = action.progress().attempt() - 1;
-        if (failures == 0) {
+        if (failures <= 0) {
             return Optional.empty();
         }
-        Instant end = action.progress().since().plus(Backoff.after(failures, INITIAL_RETRY_DELAY, MAX_RETRY_DELAY));
-        return end.isAfter(now)
+        Duration pause = Backoff.after(failures, INITIAL_RETRY_DELAY, MAX_RETRY_DELAY);
+        return action.progress().since().isAfter(now.minus(pause))
                 ? Optional.of("for its next attempt, " + (failures + 1) + " of "
                         + (action.options().retries() + 1) + "; the last: "
                         + action.progress().problem().orElse(""))

@@ -237,7 +237,7 @@ final class CheckReceiver {
                 return;
             }
             runChecks(definitions, batch, result);
-        } catch (IllegalArgumentException | IOException e) {
+        } catch (RuntimeException | IOException e) {
             result.complete(sameResult(batch, CheckState.FAILED, "not begun: " + e.getMessage()));
         }
     }
@@ -282,7 +282,7 @@ final class CheckReceiver {
         List<CheckDefinition> definitions;
         try {
             definitions = CheckDefinition.read(batch.checks());
-        } catch (IllegalArgumentException e) {
+        } catch (RuntimeException e) {
             return List.of(CheckResult.of(node, "", state, why));
         }
         return definitions.stream()

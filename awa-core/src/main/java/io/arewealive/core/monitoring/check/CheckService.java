@@ -40,6 +40,7 @@ public final class CheckService implements AutoCloseable {
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MAX_FOLLOW_TIME = Duration.ofMinutes(1);
 
+    private final Threads threads;
     private final ControllerContext context;
     private final ProbeTypes kinds;
     private final CheckDistributor distributor;
@@ -71,6 +72,7 @@ public final class CheckService implements AutoCloseable {
             Questions questions,
             ControllerContext context)
             throws IOException {
+        this.threads = threads;
         this.context = context;
         this.kinds = kinds;
         this.executor = new ElasticExecutor(threads.factory("awa-check-" + threads.node()), MAX_THREADS, MAX_QUEUED);
@@ -177,7 +179,7 @@ public final class CheckService implements AutoCloseable {
         }
         context.records().snapshot().all(CheckBatch.RECORDS).forEach((id, batch) -> {
             if (!receiver.hasReceived(id)) {
-                batch.record().ifPresent(receiver::runStored);
+                threads.reportingFailures("the start of check run " + id, () -> batch.record().ifPresent(receiver::runStored)).run();
             }
         });
     }

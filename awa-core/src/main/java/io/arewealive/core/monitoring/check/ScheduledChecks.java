@@ -2,6 +2,7 @@ package io.arewealive.core.monitoring.check;
 
 import io.arewealive.check.CheckResult;
 import io.arewealive.check.CheckSeal;
+import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.monitoring.probe.DefinitionSource;
 import io.arewealive.core.monitoring.registry.ServiceRecords;
 import io.arewealive.core.monitoring.service.Level;
@@ -34,6 +35,7 @@ public final class ScheduledChecks implements DefinitionSource {
     private static final int TIMEOUT_FACTOR = 8;
     private static final int RETRIES = 2;
 
+    private final Threads threads;
     private final CheckService checkService;
     private final String node;
     private final String host;
@@ -43,12 +45,12 @@ public final class ScheduledChecks implements DefinitionSource {
     /**
      * Creates a source that reads the checks from the store.
      *
-     * @param node the name of this node
      * @param host the host of this node
      */
-    public ScheduledChecks(CheckService checkService, String node, String host) {
+    public ScheduledChecks(CheckService checkService, Threads threads, String host) {
+        this.threads = threads;
         this.checkService = checkService;
-        this.node = node;
+        this.node = threads.node();
         this.host = host;
     }
 
@@ -57,14 +59,13 @@ public final class ScheduledChecks implements DefinitionSource {
         SortedMap<String, StoredRecord<ScheduledCheck>> latest = records.all(ServiceRecords.CHECKS);
         if (!latest.equals(read)) {
             List<ServiceDefinition> now = new ArrayList<>();
-            latest.values()
-                    .forEach(stored -> stored.record().ifPresent(scheduled -> {
-                        try {
-                            now.add(definition(scheduled).withFingerprint(Long.toString(stored.revision())));
-                        } catch (IllegalArgumentException e) {
-                            // written by another version
-                        }
-                    }));
+            latest.forEach((name, stored) -> stored.record().ifPresent(scheduled -> {
+                try {
+                    now.add(definition(name, scheduled).withFingerprint(Long.toString(stored.revision())));
+                } catch (RuntimeException | StackOverflowError e) { // written by another version, or by a client
+                    threads.failed("the definition of check " + name, "is skipped", e);
+                }
+            }));
             read = latest;
             definitions = now;
         }
@@ -150,8 +151,11 @@ public final class ScheduledChecks implements DefinitionSource {
         return plans.get(0);
     }
 
-    private ServiceDefinition definition(ScheduledCheck scheduled) {
+    private ServiceDefinition definition(String name, ScheduledCheck scheduled) {
         CheckDefinition check = alone(scheduled.check());
+        if (!check.name().equals(name)) { // it would replace the check of that name
+            throw new IllegalArgumentException("it contains the check " + check.name());
+        }
         ServiceInfo about = scheduled.info(host);
         Duration whole = check.timeout().multipliedBy(TIMEOUT_FACTOR);
         var service = Service.named(check.name())

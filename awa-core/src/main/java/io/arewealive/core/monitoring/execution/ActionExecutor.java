@@ -52,6 +52,7 @@ public final class ActionExecutor implements AutoCloseable {
     private static final Duration NEXT_PROBE_TIMEOUT = Duration.ofSeconds(15);
     private static final long POLL_MILLIS = 100;
 
+    private final Threads threads;
     private final ControllerContext context;
     private final Function<String, Optional<ServiceDefinition>> definitions;
     private final ThreadPoolExecutor updateThread;
@@ -68,6 +69,7 @@ public final class ActionExecutor implements AutoCloseable {
      */
     public ActionExecutor(
             Threads threads, Function<String, Optional<ServiceDefinition>> definitions, ControllerContext context) {
+        this.threads = threads;
         this.context = context;
         this.definitions = definitions;
         this.updateThread = new ThreadPoolExecutor(
@@ -117,16 +119,21 @@ public final class ActionExecutor implements AutoCloseable {
         attempts.keySet().removeIf(id -> !isMine(actions.actions().get(id), self));
         for (Action next : actions.next(self)) {
             if (!next.is(ActionState.RUNNING)) {
-                write(records, next, next.isStuck() ? List.of(ActionEvents.failed(next)) : List.of());
+                isolated(next, () -> write(records, next, next.isStuck() ? List.of(ActionEvents.failed(next)) : List.of()));
             } else if (attempts.size() < MAX_RUNNING) {
-                claim(all, actions, next);
+                isolated(next, () -> claim(all, actions, next));
             }
         }
         actions.actions().forEach((id, action) -> {
             if (isMine(action, self)) {
-                startOrComplete(action, records);
+                isolated(action, () -> startOrComplete(action, records));
             }
         });
+    }
+
+    /** Runs the update of one action. Its failure is shown in the status, and the other actions continue. */
+    private void isolated(Action action, Runnable part) {
+        threads.reportingFailures("the update of action " + action.id(), part).run();
     }
 
     /**

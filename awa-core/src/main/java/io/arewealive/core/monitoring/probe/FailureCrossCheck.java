@@ -47,7 +47,7 @@ final class FailureCrossCheck {
             NodeId self,
             Collection<Prober> online,
             long nanos) {
-        boolean isSilent = now == service.probe().silent() && now != StateCode.UNKNOWN;
+        boolean isSilent = now == ProbeCalls.silent(service.probe()) && now != StateCode.UNKNOWN;
         boolean wasRunning =
                 before.filter(record -> record.code() == StateCode.RUNNING).isPresent();
         List<Prober> others = online.stream()

@@ -100,12 +100,7 @@ final class ProbeScheduler implements AutoCloseable {
                 isRunning = true;
             }
             ServiceDefinition definition = schedule.service.definition();
-            try {
-                finding =
-                        definition.probe().look(wall.get(), definition.service().timeout());
-            } catch (Throwable e) { // any exception of a probe means that the service does not respond
-                finding = Finding.of(definition.probe().silent(), reason(e));
-            }
+            finding = ProbeCalls.run(definition.probe(), wall.get(), definition.service().timeout());
             synchronized (this) {
                 isRunning = false;
                 boolean unused = Thread.interrupted(); // the interrupt was meant for this run
@@ -243,7 +238,7 @@ final class ProbeScheduler implements AutoCloseable {
 
     private static Finding noResponse(ServiceDefinition definition) {
         return Finding.of(
-                definition.probe().silent(),
+                ProbeCalls.silent(definition.probe()),
                 "no answer within " + Units.format(definition.service().timeout()));
     }
 
@@ -268,7 +263,8 @@ final class ProbeScheduler implements AutoCloseable {
             try {
                 probeThreads.execute(run);
             } catch (RejectedExecutionException e) {
-                running.remove(schedule); // too many probes hang; the next one is tried when it is due
+                running.remove(schedule); // the next one is tried when it is due
+                addResult(schedule, Finding.of(StateCode.UNKNOWN, "too many other probes hang"));
             }
         }
         reschedule(schedule, now);

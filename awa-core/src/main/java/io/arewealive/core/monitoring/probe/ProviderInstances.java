@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Monitors the instances of a provider. The node that monitors the provider queries it and stores the result in {@code awa/provider/NAME}.
@@ -102,11 +103,6 @@ final class ProviderInstances implements Probe, DefinitionSource {
 
     private ServiceDefinition definition(Instance instance) {
         String its = instance.name();
-        Probe reach = provider.reach(
-                instance,
-                instance.ip()
-                        .map(TcpProbe::ssh)
-                        .orElse((now, timeout) -> Finding.of(StateCode.PENDING, "it has no address")));
         Map<String, ServiceAction> actions =
                 Map.of("start", unused -> provider.start(its), "stop", unused -> provider.stop(its));
         return new ServiceDefinition(
@@ -115,9 +111,28 @@ final class ProviderInstances implements Probe, DefinitionSource {
                         .of("instance", name)
                         .on(instance.ip().orElse(""))
                         .every(interval, TIMEOUT, RETRIES),
-                new InstanceProbe((now, timeout) -> new Finding(state(its), Optional.empty()), reach),
+                new InstanceProbe((now, timeout) -> new Finding(state(its), Optional.empty()), reach(instance)),
                 actions,
                 ServiceDefinition.DEFAULT_ACTION_TIMEOUT);
+    }
+
+    /** Asks the provider for the probe when it is first used, on the thread of that probe: the provider may fail or block. */
+    private Probe reach(Instance instance) {
+        var created = new AtomicReference<Probe>();
+        return (now, timeout) -> {
+            Probe probe = created.get();
+            if (probe == null) {
+                probe = provider.reach(instance, ssh(instance));
+                created.set(probe);
+            }
+            return probe.look(now, timeout);
+        };
+    }
+
+    private static Probe ssh(Instance instance) {
+        return instance.ip()
+                .<Probe>map(TcpProbe::ssh)
+                .orElse((now, timeout) -> Finding.of(StateCode.PENDING, "it has no address"));
     }
 
     private StateCode state(String instance) {

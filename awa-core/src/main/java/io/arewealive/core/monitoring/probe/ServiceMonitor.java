@@ -62,6 +62,7 @@ public final class ServiceMonitor implements AutoCloseable {
     /** For this time after the first node began to monitor, new services cause no event. */
     private static final Duration STARTUP_PERIOD = Duration.ofMinutes(1);
 
+    private final Threads threads;
     private final ControllerContext context;
     private final Set<String> configured;
     private final Map<String, ServiceDefinition> added = new ConcurrentHashMap<>();
@@ -92,6 +93,7 @@ public final class ServiceMonitor implements AutoCloseable {
             List<ServiceDefinition> definitions,
             List<DefinitionSource> stored,
             ControllerContext context) {
+        this.threads = threads;
         this.context = context;
         this.configured = definitions.stream().map(ServiceDefinition::key).collect(Collectors.toUnmodifiableSet());
         for (int i = 0; i < stored.size(); i++) {
@@ -209,7 +211,7 @@ public final class ServiceMonitor implements AutoCloseable {
         // Read before the definitions, so that results of an older definition never overwrite a newer record.
         RecordSnapshot all = context.records().snapshot();
         RegistrySnapshot records = RegistrySnapshot.of(all);
-        sources.forEach((name, source) -> follow(name, source.definitions(all)));
+        sources.forEach((name, source) -> isolated("the reading of definitions to monitor", () -> follow(name, source.definitions(all))));
         definitionsBySource.keySet().stream()
                 .filter(name -> !sources.containsKey(name))
                 .toList()
@@ -237,7 +239,7 @@ public final class ServiceMonitor implements AutoCloseable {
         if (records.probers().isEmpty()
                 || first.filter(prober -> prober.node().equals(status.viewerId()))
                         .isPresent()) {
-            deleteObsolete(records, status);
+            isolated("the deletion of obsolete states", () -> deleteObsolete(records, status));
         }
         monitored.forEach((each, service) -> {
             boolean isTurn = Prober.of(each, available)
@@ -260,11 +262,16 @@ public final class ServiceMonitor implements AutoCloseable {
                 scheduler.probeNow(service);
             }
             if (isTurn) {
-                writeStates(service, records, status, available);
+                isolated("the monitoring of " + each, () -> writeStates(service, records, status, available));
             }
         });
         return monitored.isEmpty()
                 && (records.states().isEmpty() || !records.probers().isEmpty());
+    }
+
+    /** Runs a part of an update. Its failure is shown in the status, and the other parts continue. */
+    private void isolated(String what, Runnable part) {
+        threads.reportingFailures(what, part).run();
     }
 
     /** Applies the changes of a source. Definitions in the settings and those of the application take precedence. */
@@ -413,7 +420,7 @@ public final class ServiceMonitor implements AutoCloseable {
                 .flatMap(read -> read.record().stream())
                 .map(Prober::since)
                 .min(Comparator.naturalOrder())
-                .filter(first -> first.plus(STARTUP_PERIOD).isBefore(now))
+                .filter(first -> first.isBefore(now.minus(STARTUP_PERIOD)))
                 .isEmpty();
     }
 

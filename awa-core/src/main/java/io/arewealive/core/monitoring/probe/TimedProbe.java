@@ -30,17 +30,17 @@ public final class TimedProbe {
      */
     public static Finding run(Executor threads, Probe probe, Instant now, Duration timeout)
             throws InterruptedException {
-        var task = new FutureTask<Finding>(() -> probe.look(now, timeout));
+        var task = new FutureTask<Finding>(() -> ProbeCalls.run(probe, now, timeout));
         try {
             threads.execute(task);
             return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            return Finding.of(probe.silent(), ProbeScheduler.reason(cause));
+            return Finding.of(ProbeCalls.silent(probe), ProbeScheduler.reason(cause));
         } catch (RejectedExecutionException e) {
             return Finding.of(StateCode.UNKNOWN, "too many other probes hang");
         } catch (TimeoutException e) {
-            return Finding.of(probe.silent(), "no answer within " + Units.format(timeout));
+            return Finding.of(ProbeCalls.silent(probe), "no answer within " + Units.format(timeout));
         } finally {
             task.cancel(true);
         }

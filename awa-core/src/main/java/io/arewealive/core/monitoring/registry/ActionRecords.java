@@ -66,8 +66,15 @@ public final class ActionRecords {
 
     private static Action read(RecordFields fields) {
         RecordFields target = fields.object("do");
+        long id = Long.parseLong(fields.name());
+        if (!name(id).equals(fields.name())) {
+            throw new IllegalArgumentException("its name must be " + id);
+        }
+        if (fields.findNumber("after").orElse(0) >= id) {
+            throw new IllegalArgumentException("an action can wait only for an earlier one");
+        }
         return new Action(
-                Long.parseLong(fields.name()),
+                id,
                 new ActionOrder(
                         level(target.text("level")),
                         ActionType.find(target.text("action")).orElseThrow(),

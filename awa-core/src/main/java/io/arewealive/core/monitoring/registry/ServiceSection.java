@@ -54,6 +54,7 @@ public final class ServiceSection {
     private static final Duration FIRST_RUN_TIMEOUT = Duration.ofMinutes(5);
 
     private final Supplier<Instant> wall;
+    private volatile List<Problem> unreadable = List.of();
     private volatile CachedStatus last = new CachedStatus(
             Optional.empty(), Instant.MAX, Instant.MIN, List.of(), List.of(), List.of(), List.of(), List.of());
 
@@ -156,6 +157,7 @@ public final class ServiceSection {
      * available node monitors the resource.
      */
     public Sections addTo(Sections sections, RecordSnapshot records, ClusterStatus status) {
+        unreadable = UnreadableRecords.of(records).problems();
         RegistrySnapshot page = RegistrySnapshot.of(records);
         if (page.isEmpty()) {
             return sections;
@@ -271,9 +273,9 @@ public final class ServiceSection {
                 .toList();
     }
 
-    /** Returns the configuration problems found when the status was last assembled. */
+    /** Returns the problems of settings and records found when the status was last assembled. */
     public List<Problem> differences() {
-        return last.differences();
+        return Stream.concat(last.differences().stream(), unreadable.stream()).toList();
     }
 
     private static <T> List<T> shown(Level level, List<ResourceStatus> all, Function<ResourceStatus, T> as) {

@@ -69,7 +69,7 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
         ServiceRecord stored = before.get();
         boolean flaps = now.flapping().flapping();
         if (flaps && stored.flapping()) {
-            boolean isOld = !stored.since().plus(FLAPPING_WRITE_INTERVAL).isAfter(now.at());
+            boolean isOld = !stored.since().isAfter(now.at().minus(FLAPPING_WRITE_INTERVAL));
             return stored.code() != now.finding().code() && isOld
                     ? Optional.of(new ServiceEvents(
                             newRecord(stored, now, stored.suppressed()),
