@@ -1,5 +1,6 @@
 package io.arewealive.core.network;
 
+import io.arewealive.core.consensus.step.RefusalCause;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -15,7 +16,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 final class HandshakeErrors {
 
     /** The peer uses TLS, but this node has no keys. */
-    static final String NO_KEYS = "no keys: it speaks TLS, and this node has no keys (awa.security.keystore)";
+    static final String NO_KEYS = RefusalCause.NO_KEYS.describe("it speaks TLS, and this node has no keys (awa.security.keystore)");
 
     /** The TLS alert with which a node without keys responds; see {@link InboundHandshake}. */
     private static final String NO_KEYS_ALERT = "handshake_failure";
@@ -49,7 +50,7 @@ final class HandshakeErrors {
     static Optional<String> reason(Exception failure) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof CertificateException) {
-                return Optional.of("keys: " + each.getMessage());
+                return Optional.of(RefusalCause.KEYS.describe(String.valueOf(each.getMessage())));
             }
             if (each instanceof NoKeysException) {
                 return Optional.of(NO_KEYS);
@@ -87,11 +88,11 @@ final class HandshakeErrors {
 
     private static String describeTlsFailure(String message) {
         if (message.contains(NO_KEYS_ALERT)) {
-            return "keys: it has no keys itself (awa.security.keystore)";
+            return RefusalCause.KEYS.describe("it has no keys itself (awa.security.keystore)");
         }
         if (message.contains("Received fatal alert")) {
-            return "keys: it does not accept the key of this node (" + message + ")";
+            return RefusalCause.KEYS.describe("it does not accept the key of this node (" + message + ")");
         }
-        return "keys: it does not speak TLS with the keys of this cluster (" + message + ")";
+        return RefusalCause.KEYS.describe("it does not speak TLS with the keys of this cluster (" + message + ")");
     }
 }

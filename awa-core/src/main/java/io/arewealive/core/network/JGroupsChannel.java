@@ -5,6 +5,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.liveness.Ring;
+import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.node.NodeId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -264,7 +265,7 @@ public final class JGroupsChannel implements Channel {
             if (isOther(frame.clusterId())) {
                 refused(
                         frame.from() + " at " + from,
-                        "another cluster: " + frame.clusterId() + "; this node belongs to " + clusterId);
+                        RefusalCause.ANOTHER_CLUSTER.describe(frame.clusterId() + "; this node belongs to " + clusterId));
                 return;
             }
             if (frame.clusterId().equals(NO_CLUSTER)
@@ -326,7 +327,7 @@ public final class JGroupsChannel implements Channel {
                 return Optional.empty();
             }
             if (!about.equals(own)) {
-                refused(from, "another cluster: a status request for " + about + "; this node belongs to " + own);
+                refused(from, RefusalCause.ANOTHER_CLUSTER.describe("a status request for " + about + "; this node belongs to " + own));
                 return Optional.empty();
             }
             return listener.encodedStatus();

@@ -1,6 +1,7 @@
 package io.arewealive.core.network;
 
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.core.security.ClusterKeys;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -87,7 +88,7 @@ public final class StatusClient {
     }
 
     private String withSetting(String reason) {
-        return reason.startsWith("keys: ") && !reason.contains("awa.security.keystore")
+        return RefusalCause.of(reason) == RefusalCause.KEYS && !reason.contains("awa.security.keystore")
                 ? reason + "; awa.security.keystore sets the keys that are used on this side"
                 : reason;
     }

@@ -1,6 +1,7 @@
 package io.arewealive.core.network;
 
 import io.arewealive.core.consensus.liveness.Ring;
+import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.core.network.SendQueues.Limits;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.node.NodeId;
@@ -390,7 +391,7 @@ final class TcpTransport extends TP
             String other = new String(header.clusterName(), StandardCharsets.US_ASCII).replaceAll("[^!-~]", "?");
             uplink.refused(
                     from.host(),
-                    "another name: the cluster there is " + other + ", and awa.cluster=" + cluster_name + " here");
+                    RefusalCause.ANOTHER_NAME.describe("the cluster there is " + other + ", and awa.cluster=" + cluster_name + " here"));
         }
         return false;
     }
@@ -486,7 +487,7 @@ final class TcpTransport extends TP
     }
 
     private void watchKeyFile(ClusterKeys each, NodeServer made) {
-        var watch = new KeyFileWatch(nodeName, each, made, why -> uplink.refused("this node", "keys: " + why));
+        var watch = new KeyFileWatch(nodeName, each, made, why -> uplink.refused("this node", RefusalCause.KEYS.describe(why)));
         Future<?> unused = getTimer()
                 .scheduleWithFixedDelay(
                         (RestingTimer.Steady) watch::check,

@@ -7,10 +7,15 @@ public final class ReadOnlyRefusal {
 
     private ReadOnlyRefusal() {}
 
+    /** Returns the message of a refusal. JMX carries only this text, and clients of other versions recognize the user by its beginning. */
+    static String text(String user, String operation) {
+        return user + " may not " + operation;
+    }
+
     /** Returns whether a request through the control port has failed for that reason. */
     public static boolean isCauseOf(Throwable failure) {
         return failure instanceof RemoteAwaException
                 && failure.getCause() instanceof SecurityException refusal
-                && String.valueOf(refusal.getMessage()).startsWith(UserRole.MONITOR.word() + " may not ");
+                && String.valueOf(refusal.getMessage()).startsWith(text(UserRole.MONITOR.word(), ""));
     }
 }

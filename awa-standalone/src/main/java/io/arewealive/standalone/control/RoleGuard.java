@@ -80,16 +80,16 @@ final class RoleGuard implements InvocationHandler {
 
     private void check(String method, Object[] arguments) throws JMException {
         if (FORBIDDEN_METHODS.contains(method)) {
-            throw new SecurityException(user + " may not " + method);
+            throw new SecurityException(ReadOnlyRefusal.text(user, method));
         }
         if (method.endsWith(LISTENER_SUFFIX) && arguments[1] instanceof ObjectName) {
-            throw new SecurityException(user + " may not register " + arguments[1] + " as a listener");
+            throw new SecurityException(ReadOnlyRefusal.text(user, "register " + arguments[1] + " as a listener"));
         }
         if (WRITE_METHODS.contains(method) && (role != UserRole.OPERATOR || !isOperable((ObjectName) arguments[0]))) {
-            throw reject(user + " may not change " + arguments[0]);
+            throw reject(ReadOnlyRefusal.text(user, "change " + arguments[0]));
         }
         if (method.equals("invoke") && !mayInvoke(arguments)) {
-            throw reject(user + " may not call " + arguments[1] + " of " + arguments[0]);
+            throw reject(ReadOnlyRefusal.text(user, "call " + arguments[1] + " of " + arguments[0]));
         }
         if (method.equals("getAttribute") && HIDDEN_ATTRIBUTES.contains(arguments[1])) {
             throw new SecurityException(arguments[1] + " is not shown, it may hold secrets");

@@ -1,6 +1,6 @@
 package io.arewealive.core.consensus.liveness;
 
-import io.arewealive.core.consensus.state.NodeConditions;
+import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.step.LivenessTiming;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.node.NodeId;
@@ -35,9 +35,6 @@ import java.util.stream.Collectors;
  * Called from the node's loop only.
  */
 public final class FailureDetector {
-
-    /** The reason why a permanent node is offline that left gracefully long ago. */
-    public static final String DID_NOT_RETURN = "left and did not return";
 
     /** The maximum extension of the limits, in multiples of {@code suspect}. */
     private static final int MAX_EXTENSION = 4;
@@ -206,8 +203,8 @@ public final class FailureDetector {
         List<Transition> transitions = new ArrayList<>();
         boolean restarted = peer.incarnation() != 0 && incarnation > peer.incarnation();
         if (restarted && peer.isExpected()) {
-            transitions.add(move(peer, NodeState.OFFLINE, NodeConditions.PROCESS_ENDED, now));
-            peer = peer.in(NodeState.OFFLINE, NodeConditions.PROCESS_ENDED, now.wallMillis());
+            transitions.add(move(peer, NodeState.OFFLINE, OfflineReason.PROCESS_ENDED.text(), now));
+            peer = peer.in(NodeState.OFFLINE, OfflineReason.PROCESS_ENDED.text(), now.wallMillis());
         }
         Peer alive = peer.withHeartbeat(incarnation, now.nanos(), now.wallMillis());
         peers.put(id, alive);
@@ -230,7 +227,7 @@ public final class FailureDetector {
     /** Handles the report of a node's host that no process listens at its port. It counts only after the connection was closed. */
     public Optional<Transition> ended(NodeId id, Now now) {
         return peer(id).filter(peer -> peer.isExpected() && peer.isClosed())
-                .map(peer -> move(peer, NodeState.OFFLINE, NodeConditions.PROCESS_ENDED, now));
+                .map(peer -> move(peer, NodeState.OFFLINE, OfflineReason.PROCESS_ENDED.text(), now));
     }
 
     /** Handles the graceful leave of a node. */
@@ -298,7 +295,7 @@ public final class FailureDetector {
 
     private Transition escalate(Peer peer, Now now) {
         return switch (peer.state()) {
-            case LEFT -> move(peer, NodeState.OFFLINE, DID_NOT_RETURN, now);
+            case LEFT -> move(peer, NodeState.OFFLINE, OfflineReason.DID_NOT_RETURN.text(), now);
             case ONLINE -> move(peer, NodeState.SUSPECT, "silent", now);
             default -> move(peer, NodeState.OFFLINE, "unreachable", now);
         };

@@ -1,9 +1,8 @@
 package io.arewealive.core.consensus.machine;
 
-import io.arewealive.core.consensus.liveness.FailureDetector;
 import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.consensus.state.NodeConditions;
+import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -139,7 +138,7 @@ final class FailureConfirmation {
         Collection<Received> reports = observationsOf(peer.id()).values();
         if (answersLeader(peer, reports)
                 || peer.state() == NodeState.LEFT
-                || peer.reason().equals(FailureDetector.DID_NOT_RETURN)) {
+                || OfflineReason.of(peer.reason()) == OfflineReason.DID_NOT_RETURN) {
             return own;
         }
         List<Command.FailureDecision> losses = new ArrayList<>();
@@ -157,7 +156,7 @@ final class FailureConfirmation {
         }
         boolean wasNeverOnline = context.state.nodeCondition(peer.id()).isEmpty();
         return losses.size() >= REQUIRED_OBSERVERS || wasNeverOnline
-                ? losses.stream().max(Comparator.comparing(loss -> loss.reason().equals(NodeConditions.PROCESS_ENDED)))
+                ? losses.stream().max(Comparator.comparing(loss -> OfflineReason.of(loss.reason()) == OfflineReason.PROCESS_ENDED))
                 : Optional.empty();
     }
 
@@ -173,7 +172,7 @@ final class FailureConfirmation {
 
     /** Returns whether a silent node has had time to answer the leader. The report may be from before a partition has healed. */
     private boolean hadTimeToAnswer(Received report) {
-        return report.reason().equals(NodeConditions.PROCESS_ENDED)
+        return OfflineReason.of(report.reason()) == OfflineReason.PROCESS_ENDED
                 || context.now.nanos() - report.sinceNanos()
                         >= context.tuning.liveness().confirm().toNanos() / 2 + context.liveness.backoffNanos();
     }

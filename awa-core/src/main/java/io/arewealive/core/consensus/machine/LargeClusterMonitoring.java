@@ -3,7 +3,7 @@ package io.arewealive.core.consensus.machine;
 import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftInput;
-import io.arewealive.core.consensus.state.NodeConditions;
+import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -106,7 +106,7 @@ final class LargeClusterMonitoring {
                 duties.runSoon();
             }
             report.observations().stream()
-                    .filter(each -> each.reason().equals(NodeConditions.PROCESS_ENDED))
+                    .filter(each -> OfflineReason.of(each.reason()) == OfflineReason.PROCESS_ENDED)
                     .forEach(this::checkProcess);
             report.observations().forEach(this::checkReturn);
         } else if (message instanceof MonitoringMessage.FactsUpdate update) {

@@ -5,7 +5,7 @@ import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.core.consensus.liveness.Transition;
 import io.arewealive.core.consensus.raft.RaftInput;
-import io.arewealive.core.consensus.state.NodeConditions;
+import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
@@ -290,7 +290,7 @@ final class NodePresence {
         if (peer.state() != NodeState.OFFLINE || (context.raft.quorum() && context.isOnlineInLog(peer.id()))) {
             return peer.state() == NodeState.LEFT;
         }
-        return peer.reason().equals(NodeConditions.PROCESS_ENDED)
+        return OfflineReason.of(peer.reason()) == OfflineReason.PROCESS_ENDED
                 || Math.abs(context.now.wallMillis() - peer.sinceMillis()) > LASTING_LOSS_MILLIS;
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -43,15 +44,15 @@ final class RefusedPeers {
         }
 
         private boolean isAboutKeys() {
-            return isAboutMissingKeys() || why.startsWith("keys:");
+            return isAboutMissingKeys() || RefusalCause.of(why) == RefusalCause.KEYS;
         }
 
         private boolean isAboutName() {
-            return why.startsWith("another name:");
+            return RefusalCause.of(why) == RefusalCause.ANOTHER_NAME;
         }
 
         private boolean isAboutMissingKeys() {
-            return why.startsWith("no keys:");
+            return RefusalCause.of(why) == RefusalCause.NO_KEYS;
         }
 
         private String remedy(boolean isJoined) {
@@ -65,7 +66,7 @@ final class RefusedPeers {
             if (isAboutName()) {
                 return "set awa.cluster on this node to the name of its cluster, or correct awa.join; then start it again";
             }
-            if (why.startsWith("another cluster:")) {
+            if (RefusalCause.of(why) == RefusalCause.ANOTHER_CLUSTER) {
                 return "two clusters have this name: rename one of them (awa.cluster), or stop the servers of"
                         + " the one that should not exist, and start them with empty data directories and --join";
             }

@@ -32,16 +32,13 @@ import java.util.TreeMap;
  */
 public final class NodeConditions {
 
-    /** The reason of a failure decision if the process of the node has ended. Part of the replicated state. */
-    public static final String PROCESS_ENDED = "process ended";
-
     private final Map<NodeId, AlertState> nodes = new TreeMap<>();
     private final FalseAlarms falseAlarms = new FalseAlarms();
     private long changeCount;
 
     /** Returns whether a node with this state and reason is offline, but its process may be running. */
     public static boolean isUnreachable(NodeState state, String reason) {
-        return state == NodeState.OFFLINE && !reason.equals(PROCESS_ENDED);
+        return state == NodeState.OFFLINE && OfflineReason.of(reason) != OfflineReason.PROCESS_ENDED;
     }
 
     /**
@@ -188,7 +185,7 @@ public final class NodeConditions {
     }
 
     private static String describeAbsence(NodeCondition lost) {
-        return lost.reason().equals(PROCESS_ENDED) ? "was gone" : "stalled";
+        return OfflineReason.of(lost.reason()) == OfflineReason.PROCESS_ENDED ? "was gone" : "stalled";
     }
 
     private static Alert stateAlert(Subject subject, NodeState from, NodeCondition condition, Severity severity) {

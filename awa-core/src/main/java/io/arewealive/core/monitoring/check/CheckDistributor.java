@@ -3,7 +3,7 @@ package io.arewealive.core.monitoring.check;
 import io.arewealive.ask.Answer;
 import io.arewealive.ask.Questions;
 import io.arewealive.core.base.values.Backoff;
-import io.arewealive.core.network.requests.NodeRequests;
+import io.arewealive.core.consensus.step.RequestRefusal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -58,7 +58,7 @@ record CheckDistributor(Questions requests, int maxDirect, ScheduledExecutorServ
     private static boolean isLost(Answer answer) {
         return answer instanceof Answer.Missing
                 || (answer instanceof Answer.Refused refused
-                        && refused.message().equals(NodeRequests.BUSY))
+                        && RequestRefusal.of(refused.message()) == RequestRefusal.BUSY)
                 || (answer instanceof Answer.Given given
                         && CheckResults.read(given.bytes())
                                 .filter(results -> !results.begun())

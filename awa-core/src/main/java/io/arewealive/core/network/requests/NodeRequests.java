@@ -8,6 +8,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.RequestRefusal;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -32,12 +33,6 @@ import java.util.function.Supplier;
  * requests are refused with that reason. Thread-safe.
  */
 public final class NodeRequests implements Questions, AutoCloseable {
-
-    /**
-     * The refusal of a node that is overloaded or shutting down. The handler of the question has not been called. Other nodes compare this
-     * text.
-     */
-    public static final String BUSY = "too many questions wait there";
 
     private static final int MAX_PENDING = 10_000;
     private static final int MAX_QUEUED = 256;
@@ -171,7 +166,7 @@ public final class NodeRequests implements Questions, AutoCloseable {
             try {
                 executor.execute(() -> answer(from, question));
             } catch (RejectedExecutionException e) {
-                reply(from, new Message.Reply(question.number(), BUSY, Bytes.EMPTY));
+                reply(from, new Message.Reply(question.number(), RequestRefusal.BUSY.text(), Bytes.EMPTY));
             }
         } else if (message instanceof Message.Reply reply) {
             PendingQuestion asked = pending.get(reply.number());
