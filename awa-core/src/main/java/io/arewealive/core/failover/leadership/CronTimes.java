@@ -40,7 +40,9 @@ final class CronTimes implements DueTimes {
         try {
             var parser = new CronParser(definition);
             Cron parsed = parser.parse(expression);
-            this.times = crontab ? CronCalendar.ofCrontab(expression, parser::parse) : CronCalendar.of(parsed);
+            this.times = crontab
+                    ? CronCalendar.ofCrontab(expression, parser::parse)
+                    : CronCalendar.ofSpring(expression, parser::parse);
             this.keepsPace = Stream.of(CronFieldName.MINUTE, CronFieldName.HOUR)
                     .map(field -> parsed.retrieve(field).getExpression().asString())
                     .anyMatch(field -> field.startsWith("*"));

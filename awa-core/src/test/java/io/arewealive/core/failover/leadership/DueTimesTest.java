@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -90,10 +91,40 @@ class DueTimesTest {
         assertTrue(refusal.getMessage().contains("five fields are minute"), refusal::getMessage);
     }
 
-    @Test
-    void rejectsDateThatNeverOccurs() {
-        var never = new Schedule.Cron("0 0 30 2 *", BERLIN, true);
+    @ParameterizedTest
+    @ValueSource(strings = {"0 0 30 2 *", "0 0 2 30W 2 *"})
+    void rejectsDateThatNeverOccurs(String cron) {
+        var never = new Schedule.Cron(cron, BERLIN, true);
         var refusal = assertThrows(IllegalArgumentException.class, () -> new CronTimes(never));
         assertTrue(refusal.getMessage().contains("is never due"), refusal::getMessage);
+    }
+
+    /** In 2025, 1 February and 31 May are Saturdays, and 30 March, 31 August and 30 November are Sundays. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "30W * *    | 01-30 03-31 04-30 05-30 06-30 07-30 08-29 09-30 10-30 11-28 12-30",
+                "31W * *    | 01-31 03-31 05-30 07-31 08-29 10-31 12-31",
+                "29W 1-3 ?  | 01-29 03-28",
+                "1W 2,6 *   | 02-03 06-02",
+                "30W * FRI  | 05-30 08-29 11-28",
+                "15W 2,6 *  | 02-14 06-16",
+                "LW 2,5,8 * | 02-28 05-30 08-29",
+                "L-30 1-5 * | 01-01 03-01 05-01",
+                "L-2 1,2 *  | 01-29 02-26",
+                "* * 5#5    | 01-31 05-30 08-29 10-31",
+                "* 1-3 5L   | 01-31 02-28 03-28"
+            })
+    void findsRelativeDaysInMonthsOfAnyLength(String days, String dates) {
+        var times = new CronTimes(new Schedule.Cron("0 0 2 " + days, ZoneOffset.UTC, true));
+        Instant former = times.upTo(Instant.parse("2025-01-01T00:00:00Z")).orElseThrow();
+
+        for (String date : dates.split(" ", -1)) {
+            Instant due = Instant.parse("2025-" + date + "T02:00:00Z");
+            assertEquals(Optional.of(due), times.after(former));
+            assertEquals(Optional.of(former), times.upTo(due.minusMillis(1)));
+            former = due;
+        }
     }
 }
