@@ -233,6 +233,11 @@ public final class Threads implements AutoCloseable {
         LogHolder.LOG.warn("node={} {} log lines were dropped, because the log was not read fast enough", node, number);
     }
 
+    /** Clears an interruption that code of the application has left on the calling thread, and that would end its next wait. */
+    public static void clearInterrupt() {
+        boolean unused = Thread.interrupted();
+    }
+
     /** Waits a limited time for a thread to end, unless it is the calling thread. */
     public static void join(Thread thread, Duration most) {
         if (Thread.currentThread() == thread) {

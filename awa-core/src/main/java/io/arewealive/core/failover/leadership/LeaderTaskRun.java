@@ -24,7 +24,8 @@ final class LeaderTaskRun implements StoppableListener {
     private final LeaderTask task;
     private final Threads threads;
     private final Consumer<Duration> resign;
-    private Optional<Thread> running = Optional.empty();
+    private volatile Optional<Thread> running = Optional.empty();
+    private boolean isLeader;
     private volatile Duration retryDelay = INITIAL_RETRY_DELAY;
 
     /** @param resign releases the leadership, and does not claim it again for the given time */
@@ -36,8 +37,9 @@ final class LeaderTaskRun implements StoppableListener {
     }
 
     @Override
-    public void leadershipChanging(long token, Optional<LeaderRecord> holder) {
-        if (token == 0) {
+    public synchronized void leadershipChanging(long token, Optional<LeaderRecord> holder) {
+        isLeader = token != 0;
+        if (!isLeader) {
             running.ifPresent(Thread::interrupt);
         }
     }
@@ -45,12 +47,19 @@ final class LeaderTaskRun implements StoppableListener {
     @Override
     public void changed(boolean leads, long token) {
         if (leads) {
-            Thread thread = threads.single("awa-task-" + threads.node() + "-" + name, () -> run(token));
-            running = Optional.of(thread);
-            thread.start();
+            start(token);
         } else {
             running.ifPresent(this::await);
             running = Optional.empty();
+        }
+    }
+
+    /** The leadership may have been lost while earlier listeners were called. */
+    private synchronized void start(long token) {
+        if (isLeader) {
+            Thread thread = threads.single("awa-task-" + threads.node() + "-" + name, () -> run(token));
+            running = Optional.of(thread);
+            thread.start();
         }
     }
 

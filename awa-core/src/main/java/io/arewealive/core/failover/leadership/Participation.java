@@ -33,6 +33,11 @@ public final class Participation implements Leadership {
     private final LongSupplier nanos;
     private final Map<LeadershipListener, Long> listeners = new LinkedHashMap<>();
     private final Set<LeadershipListener> expected = new HashSet<>();
+    /** The listeners that were last told to start their work. */
+    private final Set<StoppableListener> working = new HashSet<>();
+    /** The listeners that {@link #lost} has told to stop, until the notification thread reaches them. */
+    private final Set<StoppableListener> stopping = new HashSet<>();
+
     private Optional<LeadershipOptions> options = Optional.empty();
     private Optional<Thread> notifier = Optional.empty();
     private boolean hasWork;
@@ -114,6 +119,10 @@ public final class Participation implements Leadership {
             currentToken = 0;
             holder = Optional.empty();
             endingToken = token;
+            // The notification thread may be blocked by another listener.
+            working.forEach(listener -> announce(listener, 0));
+            stopping.addAll(working);
+            working.clear();
             if (notifier.isPresent()) {
                 notifyAll();
                 return;
@@ -155,6 +164,8 @@ public final class Participation implements Leadership {
     public synchronized void removeListener(LeadershipListener listener) {
         expected.remove(listener);
         listeners.remove(listener);
+        working.remove(listener);
+        stopping.remove(listener);
         notifyWork();
         notifyAll();
     }
@@ -217,14 +228,23 @@ public final class Participation implements Leadership {
     }
 
     private void begin(LeadershipListener listener, long token) {
-        if (listener instanceof StoppableListener acting) {
-            acting.leadershipChanging(token, holder);
+        if (listener instanceof StoppableListener acting && !stopping.remove(acting)) {
+            announce(acting, token);
+            if (token != 0) {
+                working.add(acting);
+            }
         }
+    }
+
+    private void announce(StoppableListener listener, long token) {
+        threads.reportingFailures("listener of " + name, () -> listener.leadershipChanging(token, holder))
+                .run();
     }
 
     private void call(LeadershipListener listener, long token) {
         threads.reportingFailures("listener of " + name, () -> listener.changed(token != 0, token))
                 .run();
+        Threads.clearInterrupt();
         synchronized (this) {
             listeners.computeIfPresent(listener, (same, last) -> token);
         }

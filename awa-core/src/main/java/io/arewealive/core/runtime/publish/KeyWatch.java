@@ -79,6 +79,7 @@ final class KeyWatch implements KvWatch {
         } catch (Throwable e) {
             threads.failed("listener " + listener + " of keys", e);
         }
+        Threads.clearInterrupt();
     }
 
     @Override

@@ -69,19 +69,18 @@ final class Subscription implements AutoCloseable {
 
     private void run() {
         try {
-            while (true) {
-                for (Event event : next()) {
-                    deliver(event);
-                }
+            for (Collection<Event> events = next(); !events.isEmpty(); events = next()) {
+                events.forEach(this::deliver);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Returns the oldest queued event, or the resync events that replace dropped ones. */
+    /** Returns the oldest queued event, or the resync events that replace dropped ones; nothing once this is closed. */
     private synchronized Collection<Event> next() throws InterruptedException {
-        while (queue.isEmpty() && gaps.isEmpty()) {
+        Threads.clearInterrupt();
+        while (!closed && queue.isEmpty() && gaps.isEmpty()) {
             wait();
         }
         if (!queue.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.arewealive.core.runtime.publish;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.event.Event;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -101,6 +103,44 @@ class EventBusTest {
         assertEquals(EventBus.MAX_RECENT, recent.size());
         assertEquals(6, recent.get(0).number());
         assertEquals(2, bus.recent(EventStream.CLUSTER, EventBus.MAX_RECENT + 3).size());
+    }
+
+    @Test
+    void listenerThatInterruptsItsThreadReceivesLaterEvents() {
+        var threads = new CopyOnWriteArrayList<Thread>();
+        bus.add(
+                event -> {
+                    Thread.currentThread().interrupt();
+                    threads.add(Thread.currentThread());
+                },
+                Set.of(EventStream.CLUSTER));
+
+        bus.publish(event(EventStream.CLUSTER, 1));
+        await(() -> assertEquals(
+                List.of(Thread.State.WAITING),
+                threads.stream().map(Thread::getState).toList()));
+        bus.publish(event(EventStream.CLUSTER, 2));
+
+        await(() -> assertEquals(2, threads.size()));
+    }
+
+    @Test
+    void closeEndsThreadOfListenerThatSwallowsInterruption() {
+        var threads = new CopyOnWriteArrayList<Thread>();
+        bus.add(
+                event -> {
+                    threads.add(Thread.currentThread());
+                    while (!Thread.interrupted()) {
+                        LockSupport.park();
+                    }
+                },
+                Set.of(EventStream.CLUSTER));
+        bus.publish(event(EventStream.CLUSTER, 1));
+        await(() -> assertEquals(1, threads.size()));
+
+        bus.close();
+
+        await(() -> assertFalse(threads.get(0).isAlive()));
     }
 
     private static void await(ThrowingRunnable assertion) {
