@@ -34,8 +34,11 @@ public final class Protocol {
     /** From this version on, the observers of a large cluster may send their heartbeats half as often. */
     public static final int SLOW_HEARTBEATS = 8;
 
+    /** From this version on, the end of a lock is a second key of its lease. Earlier holders would misjudge the revision of an extended lock. */
+    public static final int LOCK_ENDS = 9;
+
     /** The version of this software. */
-    public static final int VERSION = 8;
+    public static final int VERSION = 9;
 
     private Protocol() {}
 }

@@ -5,6 +5,7 @@ import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.core.consensus.AuthorCodec;
 import io.arewealive.core.consensus.CommandResult;
 import io.arewealive.core.consensus.CommandResult.Code;
+import io.arewealive.failover.Failover;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvChange.Cause;
 import io.arewealive.kv.KvEntry;
@@ -35,6 +36,12 @@ public final class KvState implements KvView {
 
     /** The directory below {@code awa/} with the records of the holders of leaderships. */
     public static final String LEADERSHIPS = "leadership/";
+
+    /** The directory below {@code awa/} with the records of the holders of locks. */
+    public static final String LOCKS = "lock/";
+
+    /** The directory below {@code awa/} with the wall-clock times at which locks end. */
+    public static final String LOCK_ENDS = "lock-end/";
 
     /** Maximum size of the keys below {@code awa/}, in bytes. Sufficient for thousands of small records. */
     static final long MAX_OWN_BYTES = 8 << 20;
@@ -367,9 +374,19 @@ public final class KvState implements KvView {
 
     /** Returns whether the record of the holder of a leadership is bound to a lease. */
     public boolean holdsLeadership(long number) {
-        Lease lease = leases.get(number);
-        String key = lease == null ? null : lease.keys.ceiling(KvKeys.OWN + LEADERSHIPS);
-        return key != null && key.startsWith(KvKeys.OWN + LEADERSHIPS);
+        return findBound(number, KvKeys.OWN + LEADERSHIPS).isPresent();
+    }
+
+    /** Returns the name of the lock that is bound to a lease. */
+    public Optional<String> findLock(long number) {
+        return findBound(number, KvKeys.OWN + LOCKS).filter(Failover::isName);
+    }
+
+    private Optional<String> findBound(long number, String prefix) {
+        return Optional.ofNullable(leases.get(number))
+                .map(lease -> lease.keys.ceiling(prefix))
+                .filter(key -> key.startsWith(prefix))
+                .map(key -> key.substring(prefix.length()));
     }
 
     /** Returns the current terms of all leases. */

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * <p>A lease is counted from when its grant or renewal was applied on this node, which is later than its holder counts from, plus a margin for
  * clock drift. All nodes track these times, so a change of the leader does not extend a lease. Only after a period without a quorum, when no
  * lease could be renewed, does a new leader restart all leases with their full duration. The expiry is a command in the log, which has no effect
- * if a renewal precedes it.
+ * if a renewal precedes it. For locks this is the latest end; see {@link LockExpiry}.
  *
  * <p>Only the leader knows of {@linkplain LeaseKeepAlives keep-alives}. Its successor counts the leases of leaderships from the latest time at which
  * one can have been confirmed.
@@ -34,6 +34,7 @@ final class LeaseExpiry {
     private static final int DRIFT_DIVISOR = 100;
     private static final long COMMAND_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
     private static final int MAX_PER_STEP = 500;
+    private static final int MAX_ENDED = 100;
 
     /**
      * When a lease expires.
@@ -52,6 +53,7 @@ final class LeaseExpiry {
     private final CommandSubmissions submissions;
     private final LeaderDuties duties;
     private final LeaderSilences silences;
+    private final LockExpiry locks;
     private final Map<Long, Due> byLease = new HashMap<>();
     private final TreeSet<Due> byTime =
             new TreeSet<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::lease));
@@ -64,11 +66,24 @@ final class LeaseExpiry {
         this.submissions = submissions;
         this.duties = duties;
         this.silences = new LeaderSilences(context);
+        this.locks = new LockExpiry(context, this::submit);
     }
 
     /** Restarts the time of leases that an applied command has granted or renewed. */
     void applied(Applied applied) {
         applied.leases().forEach(this::startTimer);
+        applied.leases().forEach(locks::applied);
+        if (byLease.size() > 2 * context.state.kv().totals().leases() + MAX_ENDED) {
+            forgetEnded();
+        }
+    }
+
+    /** The end of a lease is not reported here, and only on the leader does its timer run out. */
+    private void forgetEnded() {
+        List.copyOf(byLease.keySet()).stream()
+                .filter(lease -> context.state.kv().term(lease).isEmpty())
+                .forEach(this::cancel);
+        locks.forgetEnded();
     }
 
     private void startTimer(Long lease) {
@@ -137,7 +152,9 @@ final class LeaseExpiry {
         if (!isLeader) {
             isLeader = true;
             becomeLeader();
+            locks.becomeLeader();
         }
+        locks.tick();
         long now = context.now.nanos();
         for (int i = 0; i < MAX_PER_STEP && !byTime.isEmpty() && byTime.first().atNanos() - now <= 0; i++) {
             expire(byTime.first());
@@ -178,13 +195,7 @@ final class LeaseExpiry {
         if (term.isEmpty() || term.get().renewals() != due.renewals()) {
             return;
         }
-        submissions.submitAsLeader(
-                new Envelope(
-                        duties.newCommandId(),
-                        context.now.wallMillis(),
-                        "",
-                        new Command.ExpireLease(due.lease(), due.renewals())),
-                COMMAND_TIMEOUT_NANOS);
+        submit(new Command.ExpireLease(due.lease(), due.renewals()));
         schedule(new Due(
                 context.now.nanos() + 2 * COMMAND_TIMEOUT_NANOS,
                 due.lease(),
@@ -193,7 +204,14 @@ final class LeaseExpiry {
                 true)); // retries if the command is lost
     }
 
+    private void submit(Command command) {
+        submissions.submitAsLeader(
+                new Envelope(duties.newCommandId(), context.now.wallMillis(), "", command), COMMAND_TIMEOUT_NANOS);
+    }
+
     long deadlineNanos() {
-        return !isLeader || byTime.isEmpty() ? Long.MAX_VALUE : byTime.first().atNanos();
+        return !isLeader || byTime.isEmpty()
+                ? Long.MAX_VALUE
+                : Math.min(byTime.first().atNanos(), locks.deadlineNanos());
     }
 }

@@ -122,8 +122,8 @@ final class MachineContext {
     private List<Effect> effects = new ArrayList<>();
     private List<RaftInput> raftInputs = new ArrayList<>();
 
-    /** Latency and clock offset of a node, and when the request was sent that measured them. */
-    record RoundTrip(double latencyMillis, double clockOffsetMillis, long sentNanos) {}
+    /** Latency and clock offset of a node, when the request was sent that measured them, and the wall-clock time in the reply. */
+    record RoundTrip(double latencyMillis, double clockOffsetMillis, long sentNanos, long wallMillis) {}
 
     /** When the facts of a node were reported, and by how many changes its table was behind then. */
     record FactsReceipt(long atNanos, long lag) {}

@@ -112,7 +112,10 @@ final class StatusPolling {
         context.roundTrips.put(
                 from,
                 new MachineContext.RoundTrip(
-                        latency, Math.abs(offset) <= latency / 2 + 1 ? 0 : offset, question.sentNanos()));
+                        latency,
+                        Math.abs(offset) <= latency / 2 + 1 ? 0 : offset,
+                        question.sentNanos(),
+                        answer.facts().wallMillis()));
         rounds.forEach(round -> round.awaited().remove(from));
     }
 

@@ -2,8 +2,10 @@ package io.arewealive.core.failover.leadership;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.failover.ClusterLock;
+import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
@@ -104,8 +106,11 @@ final class HeldLock implements ClusterLock {
 
     private KvWrite replaceLease(Duration time) {
         Lease current = lease;
-        return new KvWrite.All(
-                List.of(new KvWrite.Grant(time), setAt(current.revision()), new KvWrite.Revoke(current.number())));
+        // The outcome has the revision of the last change, which must be that of the lock: the revocation must delete
+        // no key.
+        var unknownEnd = new KvWrite.Set(KvKeys.OWN + KvState.LOCK_ENDS + name, KvValue.of(""), KvWrite.NEW_LEASE);
+        return new KvWrite.All(List.of(
+                new KvWrite.Grant(time), unknownEnd, setAt(current.revision()), new KvWrite.Revoke(current.number())));
     }
 
     private KvWrite setAt(long revision) {

@@ -1,0 +1,29 @@
+package io.arewealive.core.consensus.machine;
+
+import io.arewealive.core.consensus.liveness.Peer;
+import java.util.Optional;
+
+/** What the slowest and the fastest wall clock show now, among this node and the online nodes that it monitors. */
+record ClockRange(long earliestMillis, long latestMillis) {
+
+    /** Returns the range, which includes the errors of the measurements; empty while the clock of a voter that may be running is unknown. */
+    static Optional<ClockRange> of(MachineContext context) {
+        long earliest = context.now.wallMillis();
+        long latest = earliest;
+        for (Peer peer : context.liveness.monitoredPeers()) {
+            if (!peer.isExpected() && !context.isPresumedRunning(peer)) {
+                continue;
+            }
+            MachineContext.RoundTrip measured = context.roundTrips.get(peer.id());
+            if (measured != null) {
+                // Unlike the measured offset, this remains valid if the clock of this node is set.
+                long atMost = measured.wallMillis() + (context.now.nanos() - measured.sentNanos()) / 1_000_000;
+                earliest = Math.min(earliest, atMost - (long) Math.ceil(measured.latencyMillis()));
+                latest = Math.max(latest, atMost);
+            } else if (context.raft.membership().isVoter(peer.id())) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new ClockRange(earliest, latest));
+    }
+}
