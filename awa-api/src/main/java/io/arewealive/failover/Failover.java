@@ -58,14 +58,26 @@ public interface Failover {
     /**
      * Runs a job once per due time on one of the nodes that registered it.
      *
-     * <p>A due time is never run twice. If the node ends during a run, the outcome of that run remains unknown. Runs do not overlap: the
-     * next one starts after the previous one has ended.
+     * <p>A due time is never run twice. If the node ends during a run, the outcome of that run remains unknown. A run holds a
+     * {@linkplain JobOptions#withLease lease}, which its node renews, and the next run waits until it has ended or its lease has expired. A
+     * run that loses its lease is interrupted and counts as failed. It overlaps with the next one if it does not end in time, or if its
+     * process was suspended meanwhile; only {@linkplain JobRun#token its fencing token} tells them apart then. Nodes of versions without
+     * such leases wait only while the node of a run is online.
      *
      * @param name identifies the job in the cluster; registering the name again on this node replaces the previous registration
      * @return unregisters the job on this node when closed, and interrupts a run in progress
      * @throws IllegalArgumentException if the name or the cron expression is invalid
      */
     Registration schedule(String name, Schedule schedule, ScheduledTask task);
+
+    /**
+     * As {@link #schedule(String, Schedule, ScheduledTask)}, with options, and with a task that can read the fencing token of its run.
+     *
+     * @throws UnsupportedOperationException if an implementation outside of AWA does not override this method
+     */
+    default Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support jobs with options");
+    }
 
     /**
      * Adds callbacks that run when this node gains or loses a leadership, and joins the election for it.
@@ -98,10 +110,14 @@ public interface Failover {
     void dismiss(String driver);
 
     /**
-     * Runs a task on the calling thread, unless a task of this name is already running in the cluster.
+     * Runs a task on the calling thread under the lock of this name, if it is free. The lock is renewed until the task ends.
      *
-     * @param atMost how long the name stays locked if this node ends during the task; 1 s to 24 h
+     * <p>The thread is interrupted if this node is closed, or if no renewal was confirmed for nine tenths of {@code atMost}, for example
+     * without a quorum. A task that continues then, or whose process was suspended, may run beside the next holder of the lock.
+     *
+     * @param atMost how long the name stays locked if this node ends, hangs or is disconnected during the task; 1 s to 24 h
      * @return false if the task was not run because the lock was not available; see {@link #tryLock}
+     * @throws InterruptedException if the lock was lost during the task, even if the task has returned normally
      * @throws Exception the exception of the task
      */
     default boolean tryRun(String name, Duration atMost, LeaderTask task) throws Exception {
@@ -125,7 +141,8 @@ public interface Failover {
     }
 
     /**
-     * Acquires a cluster-wide lock if it is free. The lock expires unless it is closed earlier.
+     * Acquires a cluster-wide lock if it is free. The lock expires unless it is closed earlier. Restarts of nodes do not postpone that
+     * while their clocks agree; otherwise it may expire late.
      *
      * @param atMost when the lock expires; 1 s to 24 h. On this node it counts as held for 10 % less, to allow for clock drift
      * @return empty if another caller holds the lock, or if the cluster could not decide, for example without a quorum; a warning in the

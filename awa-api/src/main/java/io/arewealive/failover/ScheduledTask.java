@@ -7,7 +7,7 @@ import java.time.Instant;
 public interface ScheduledTask {
 
     /**
-     * Runs the job.
+     * Runs the job. The thread is interrupted when the run loses its {@linkplain JobOptions#withLease lease}.
      *
      * @param due when this run was due
      * @throws Exception if the run failed; the message is stored as the outcome of this run

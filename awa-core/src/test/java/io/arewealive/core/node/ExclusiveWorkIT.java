@@ -159,6 +159,19 @@ class ExclusiveWorkIT {
         assertTrue(elected.get(1, TimeUnit.MINUTES));
     }
 
+    @Test
+    void taskKeepsItsLockBeyondItsTime() throws Exception {
+        Duration time = Duration.ofSeconds(3);
+
+        assertTrue(a.tryRun(
+                "long",
+                time,
+                token ->
+                        assertEquals(new LockAttempt.LockedElsewhere(), b.awaitLock("long", HOUR, time.plus(SECOND)))));
+
+        assertTrue(lock(b, "long", HOUR).isHeld());
+    }
+
     private static ClusterLock lock(Failover failover, String name, Duration atMost) throws InterruptedException {
         return assertInstanceOf(LockAttempt.Acquired.class, failover.awaitLock(name, atMost, MINUTE))
                 .lock();

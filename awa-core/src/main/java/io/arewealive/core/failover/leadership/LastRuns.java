@@ -2,6 +2,8 @@ package io.arewealive.core.failover.leadership;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordType;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.status.ClusterStatus;
@@ -9,6 +11,7 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +39,26 @@ public final class LastRuns {
     /** Returns the problems to report to operators. */
     public static List<Problem> problems(List<ScheduleStatus> schedules) {
         return schedules.stream().flatMap(run -> problem(run).stream()).toList();
+    }
+
+    /** Returns a problem for each record that prevents the runs of its job. */
+    public static List<Problem> unusableRecords(RecordSnapshot records) {
+        List<Problem> problems = new ArrayList<>();
+        records.all(LeadershipRecords.RUNS)
+                .forEach((job, stored) ->
+                        stored.problem().ifPresent(why -> problems.add(unusable(LeadershipRecords.RUNS, job, why))));
+        records.all(LeadershipRecords.RUN_LEASES)
+                .forEach((job, stored) -> LeadershipRecords.problemOfLeased(stored)
+                        .ifPresent(why -> problems.add(unusable(LeadershipRecords.RUN_LEASES, job, why))));
+        return problems;
+    }
+
+    private static Problem unusable(RecordType<?> type, String job, String why) {
+        return new Problem(
+                Severity.WARNING,
+                "schedule " + job,
+                "no run starts: " + why,
+                "delete the record, and a new one is created: awa kv unset --force " + type.key(job));
     }
 
     /** Returns a problem for each job that nodes run by different schedules. */

@@ -18,14 +18,19 @@ import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobTask;
+import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipListener;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
+import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.failover.ScheduledTask;
 import io.arewealive.kv.KvKeys;
+import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
 import io.arewealive.status.Problem;
 import java.time.Duration;
@@ -71,6 +76,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private final Set<String> externallyStopped = ConcurrentHashMap.newKeySet();
 
     private final Queue<Runnable> pendingFacts = new ConcurrentLinkedQueue<>();
+    private final Set<LockedTask> lockedTasks = ConcurrentHashMap.newKeySet();
     private final CountDownLatch done = new CountDownLatch(1);
     private final ScheduledTaskRunner runs;
     private final Drivers drivers;
@@ -80,6 +86,8 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private volatile Map<String, String> conflicts = Map.of();
     private volatile boolean closing;
     private volatile boolean waitsForTurn;
+    /** Used by the event loop only. */
+    private boolean hasCheckedFormerRuns;
 
     // used by the controller thread only
     private final LeadershipRules leaderships;
@@ -102,7 +110,10 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 context.incarnation(),
                 context.guard().map(CrashNotifier::secretDigest).orElse(""),
                 timing.apply(context.snapshot().get()));
-        this.schedules = new ScheduleRules(context.incarnation());
+        this.schedules = new ScheduleRules(
+                context.incarnation(),
+                context.guard().map(CrashNotifier::secretDigest).orElse(""),
+                timing.apply(context.snapshot().get()));
         this.runs = new ScheduledTaskRunner(
                 threads,
                 (name, how, why) -> submit(
@@ -131,6 +142,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     public synchronized void processEnded(String seal) {
         if (started) {
             submit(() -> leaderships.processEnded(seal));
+            submit(() -> schedules.processEnded(seal));
         }
     }
 
@@ -154,6 +166,21 @@ public final class LeadershipController implements Failover, AutoCloseable {
         drivers.raiseAlerts();
         if (waitsForTurn) {
             LockSupport.unpark(thread);
+        }
+        if (!hasCheckedFormerRuns && context.snapshot().get().status().synced()) {
+            checkFormerRuns();
+        }
+    }
+
+    /** Starts the thread if an earlier start of this node ended during a run, to record that even if this start has no job. */
+    private void checkFormerRuns() {
+        RecordSnapshot records = context.records().snapshot();
+        NodeId self = context.snapshot().get().status().viewerId();
+        hasCheckedFormerRuns = records.isComplete() && context.records().isCurrent();
+        if (records.all(LeadershipRecords.RUNS).values().stream()
+                .flatMap(stored -> stored.record().stream())
+                .anyMatch(run -> run.state() == RunState.RUNNING && run.node().equals(self))) {
+            startThread();
         }
     }
 
@@ -325,10 +352,18 @@ public final class LeadershipController implements Failover, AutoCloseable {
     @Override
     public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
         Objects.requireNonNull(task, "task");
+        return schedule(name, schedule, JobOptions.DEFAULT, run -> task.run(run.due()));
+    }
+
+    @Override
+    public Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
+        Objects.requireNonNull(options, "options");
+        Objects.requireNonNull(task, "task");
         DueTimes due = ScheduleTimes.of(schedule);
         begin(name);
         runs.put(name, task);
-        submit(() -> schedules.enter(name, schedule.toString(), due, schedule.makesUp(), context.clusterTime()));
+        submit(() ->
+                schedules.enter(name, schedule.toString(), due, schedule.makesUp(), options, context.clusterTime()));
         return () -> {
             if (runs.remove(name, task)) {
                 submit(() -> schedules.withdraw(name));
@@ -345,6 +380,22 @@ public final class LeadershipController implements Failover, AutoCloseable {
     public LockAttempt attemptLock(String name, Duration atMost) {
         begin(name);
         return new LockRequest(context, name, atMost).attempt();
+    }
+
+    @Override
+    public LockAttempt attemptRun(String name, Duration atMost, LeaderTask task) throws Exception {
+        begin(name);
+        return new LockRequest(context, name, atMost).run(task, this::keepRenewing);
+    }
+
+    private synchronized Registration keepRenewing(LockedTask task) {
+        begin();
+        lockedTasks.add(task);
+        submit(() -> {}); // triggers another evaluation
+        return () -> {
+            lockedTasks.remove(task);
+            LockSupport.unpark(thread);
+        };
     }
 
     @Override
@@ -370,7 +421,11 @@ public final class LeadershipController implements Failover, AutoCloseable {
         if (closing) {
             throw new IllegalStateException("this node is closed");
         }
-        if (!started) {
+        startThread();
+    }
+
+    private synchronized void startThread() {
+        if (!started && !closing) {
             started = true;
             thread.start();
         }
@@ -408,7 +463,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private void run() {
         while (!isDone()) {
             for (Runnable fact = pendingFacts.poll(); fact != null; fact = pendingFacts.poll()) {
-                fact.run();
+                isolated(fact);
             }
             RecordSnapshot records = context.records().snapshot();
             LeadershipStates states = LeadershipStates.of(records);
@@ -416,16 +471,19 @@ public final class LeadershipController implements Failover, AutoCloseable {
             ClusterSnapshot snapshot = snapshot(states, records.isComplete());
             leadershipStates = snapshot.leadershipStates();
             leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
-            afterDecisions.forEach(Runnable::run);
+            afterDecisions.forEach(this::isolated);
             afterDecisions.clear();
-            LastRecovery.in(records).ifPresent(schedules::skipUntil);
-            schedules.decide(snapshot, now(), context.clusterTime()).forEach(this::execute);
-            conflicts = schedules.conflicts(snapshot);
+            decideSchedules(snapshot, records);
             context.guard()
-                    .ifPresent(guard ->
-                            guard.setRecipients(Successors.of(context.snapshot().get(), states.leaderships())));
+                    .ifPresent(guard -> guard.setRecipients(
+                            schedules.isDone()
+                                    ? Successors.of(context.snapshot().get(), states.leaderships())
+                                    : Successors.withJobs(context.snapshot().get(), states.leaderships())));
             waitsForTurn = leaderships.isWaitingForTurn() || schedules.isWaitingForOthers();
             long deadline = Math.min(leaderships.deadlineNanos(), schedules.deadlineNanos());
+            for (LockedTask task : lockedTasks) {
+                deadline = Math.min(deadline, task.tick(now()));
+            }
             long nanos = Math.min(deadline - now(), records.isComplete() ? MAX_WAIT_NANOS : RETRY_NANOS);
             if (nanos > 0 && pendingFacts.isEmpty() && !isDone()) {
                 LockSupport.parkNanos(this, nanos);
@@ -437,8 +495,23 @@ public final class LeadershipController implements Failover, AutoCloseable {
         done.countDown();
     }
 
+    private void decideSchedules(ClusterSnapshot snapshot, RecordSnapshot records) {
+        LastRecovery.in(records).ifPresent(schedules::skipUntil);
+        schedules.setTiming(timing.apply(context.snapshot().get()));
+        schedules.leasesLost(context.snapshot().get().keys().freshness()::isLeaseLost);
+        schedules
+                .decide(snapshot, RunLeases.of(records), now(), context.clusterTime())
+                .forEach(this::execute);
+        conflicts = schedules.conflicts(snapshot);
+    }
+
+    /** A step that fails must not discard or delay those of other leaderships and jobs. */
+    private void isolated(Runnable step) {
+        threads.reportingFailures(thread.getName(), step).run();
+    }
+
     private boolean isDone() {
-        return closing && leaderships.isDone() && schedules.isDone();
+        return closing && lockedTasks.isEmpty() && leaderships.isDone() && schedules.isDone();
     }
 
     private ClusterSnapshot snapshot(LeadershipStates states, boolean isComplete) {
@@ -456,6 +529,10 @@ public final class LeadershipController implements Failover, AutoCloseable {
     }
 
     private void execute(Decision decision) {
+        isolated(() -> dispatch(decision));
+    }
+
+    private void dispatch(Decision decision) {
         if (decision instanceof Decision.Lead lead) {
             Participation part = heldParticipations.computeIfAbsent(lead.name(), participations::get);
             if (part != null) {
@@ -470,7 +547,12 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 part.lost(stop.token());
             }
         } else if (decision instanceof Decision.Begin begin) {
-            runs.begin(begin.name(), begin.due());
+            runs.begin(begin.name(), begin);
+        } else if (decision instanceof Decision.Interrupt interrupt) {
+            LOG.warn("node={} the run of {} has lost its lease and is interrupted", threads.node(), interrupt.name());
+            runs.interrupt(interrupt.name());
+        } else if (decision instanceof Decision.BrokenJob broken) {
+            threads.failed("the search for the next due time of the job " + broken.name(), broken.cause());
         } else if (decision instanceof Decision.Write write) {
             context.store()
                     .submit(
@@ -481,7 +563,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     }
 
     private void written(Decision.Write write, Outcome outcome) {
-        if (write instanceof Decision.Keep) {
+        if (write instanceof Decision.JobWrite) {
             schedules.written(write.number(), outcome);
         } else {
             leaderships.written(write.number(), outcome, now());
@@ -500,6 +582,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
         participations.values().forEach(Participation::close);
         drivers.close();
         runs.close();
+        lockedTasks.forEach(LockedTask::interrupt);
         submit(schedules::withdrawAll);
         LockSupport.unpark(thread);
         try {

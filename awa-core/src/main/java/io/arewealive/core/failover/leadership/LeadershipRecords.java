@@ -3,11 +3,14 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.failover.rules.RunLease;
 import io.arewealive.core.failover.rules.ScheduledRun;
 import io.arewealive.core.records.RecordType;
+import io.arewealive.core.records.StoredRecord;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.node.NodeId;
 import java.time.Instant;
+import java.util.Optional;
 
 /** The records of leaderships, candidates, scheduled jobs and locks. */
 final class LeadershipRecords {
@@ -57,7 +60,8 @@ final class LeadershipRecords {
                     .put("state", run.state())
                     .put("began", run.began())
                     .put("ended", run.ended().map(Instant::toString))
-                    .put("message", run.message()),
+                    .put("message", run.message())
+                    .putIfSet("leased", run.isLeased()),
             fields -> new ScheduledRun(
                     fields.text("schedule"),
                     fields.time("due"),
@@ -67,11 +71,22 @@ final class LeadershipRecords {
                     fields.word("state", RunState.class),
                     fields.time("began"),
                     fields.findTime("ended"),
-                    fields.findText("message")));
+                    fields.findText("message"),
+                    fields.flag("leased", false)));
+
+    /** The run in progress of a scheduled job, by its name. The record is bound to a lease whose number is the fencing token. */
+    static final RecordType<RunLease.Holder> RUN_LEASES = RecordType.in(
+            "schedule-lease/",
+            (holder, fields) -> fields.put("node", holder.node())
+                    .put("start", holder.start())
+                    .put("due", holder.due())
+                    .put("exitProof", holder.exitProofDigest()),
+            fields -> new RunLease.Holder(
+                    fields.node("node"), fields.number("start"), fields.time("due"), fields.text("exitProof")));
 
     /** The holder of a lock, by its name. Informs operators only. */
     static final RecordType<LockHolder> LOCKS = RecordType.in(
-            "lock/",
+            KvState.LOCKS,
             (holder, fields) ->
                     fields.put("node", holder.node()).put("name", holder.name()).put("since", holder.since()),
             fields -> new LockHolder(fields.node("node"), fields.text("name"), fields.time("since")));
@@ -80,6 +95,12 @@ final class LeadershipRecords {
     record LockHolder(NodeId node, String name, Instant since) {}
 
     private LeadershipRecords() {}
+
+    /** Returns why a record that must be bound to a lease cannot be used. */
+    static Optional<String> problemOfLeased(StoredRecord<?> stored) {
+        return stored.problem()
+                .or(() -> stored.lease() == 0 ? Optional.of("its record is not bound to a lease") : Optional.empty());
+    }
 
     /** Returns the name of the record of a candidate. */
     static String candidate(String leadership, NodeId node) {

@@ -53,7 +53,7 @@ public record LeadershipStates(
                             holder.flatMap(LeadershipStates::lease),
                             candidates.getOrDefault(name, List.of()),
                             Optional.ofNullable(former.get(name)).flatMap(each -> former(name, each)),
-                            holder.flatMap(StoredRecord::problem)));
+                            holder.flatMap(LeadershipRecords::problemOfLeased)));
         }
         SortedMap<String, StoredRun> runs = new TreeMap<>();
         records.all(LeadershipRecords.RUNS)
@@ -68,7 +68,9 @@ public record LeadershipStates(
     }
 
     private static Optional<HeldLease> lease(StoredRecord<LeaderRecord> stored) {
-        return stored.record().map(holder -> new HeldLease(holder, stored.lease(), stored.revision()));
+        return stored.record()
+                .filter(holder -> stored.lease() != 0)
+                .map(holder -> new HeldLease(holder, stored.lease(), stored.revision()));
     }
 
     /** Returns the readable candidates of each leadership, sorted by their ids. */

@@ -4,12 +4,14 @@ import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.core.failover.rules.RunLease;
 import io.arewealive.core.failover.rules.ScheduledRun;
 import io.arewealive.core.failover.rules.Succession;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.Failover;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import java.util.List;
@@ -52,7 +54,7 @@ public record LeadershipView(
                         .map(each -> status(each.getKey(), each.getValue(), quorum))
                         .toList(),
                 states.runs().entrySet().stream()
-                        .map(each -> status(each.getKey(), each.getValue().run()))
+                        .map(each -> status(each.getKey(), each.getValue().run(), RunLeases.of(records)))
                         .toList());
     }
 
@@ -71,9 +73,10 @@ public record LeadershipView(
                 .toList();
     }
 
-    private static ScheduleStatus status(String name, ScheduledRun run) {
-        return new ScheduleStatus(
+    private static ScheduleStatus status(String name, ScheduledRun run, Map<String, RunLease> leases) {
+        var status = new ScheduleStatus(
                 name, run.schedule(), run.due(), run.name(), run.state(), run.began(), run.ended(), run.message());
+        return run.state() == RunState.RUNNING && run.isLeased() && !leases.containsKey(name) ? status.lost() : status;
     }
 
     private static LeadershipStatus status(String name, LeadershipState state, boolean quorum) {

@@ -4,10 +4,14 @@ import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
+import io.arewealive.failover.ClusterLock;
+import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.kv.KvValue;
+import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Acquires a lock, at once or by waiting for it. Logs at most one warning for each call. */
 record LockRequest(ControllerContext context, String name, Duration atMost) {
@@ -17,6 +21,30 @@ record LockRequest(ControllerContext context, String name, Duration atMost) {
 
     LockAttempt attempt() {
         return logged(write());
+    }
+
+    /**
+     * Runs a task under the lock, if it is free.
+     *
+     * @param renewing renews the lock of a task until the result is closed
+     */
+    LockAttempt run(LeaderTask task, Function<LockedTask, Registration> renewing) throws Exception {
+        long requestedNanos = nowNanos();
+        LockAttempt attempt = attempt();
+        if (attempt instanceof LockAttempt.Acquired acquired) {
+            Registration renewals = () -> {};
+            try (ClusterLock lock = acquired.lock()) {
+                if (!lock.isHeld()) {
+                    return logged(new LockAttempt.Unavailable("its time was over when the cluster confirmed it"));
+                }
+                var locked = new LockedTask(context, name, lock.token(), requestedNanos, atMost);
+                renewals = renewing.apply(locked);
+                locked.run(task);
+            } finally {
+                renewals.close(); // after the release, for which a closing node waits
+            }
+        }
+        return attempt;
     }
 
     /**

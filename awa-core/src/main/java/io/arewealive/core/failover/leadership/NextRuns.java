@@ -15,7 +15,11 @@ public final class NextRuns {
     private record LastDue(String schedule, Instant time) {
 
         Optional<Instant> next() {
-            return ScheduleTimes.parse(schedule).flatMap(times -> times.after(time));
+            try {
+                return ScheduleTimes.parse(schedule).flatMap(times -> times.after(time));
+            } catch (RuntimeException e) { // the stored schedule or time is beyond the calendar
+                return Optional.empty();
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import java.util.List;
@@ -20,6 +21,8 @@ public final class ReservedKeys {
             LeadershipRecords.HOLDERS.prefix(),
             LeadershipRecords.CANDIDATES.prefix(),
             LeadershipRecords.LOCKS.prefix(),
+            KvKeys.OWN + KvState.LOCK_ENDS,
+            LeadershipRecords.RUN_LEASES.prefix(),
             LeadershipRecords.RUNS.prefix());
 
     private ReservedKeys() {}

@@ -1,9 +1,9 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.failover.JobRun;
+import io.arewealive.failover.JobTask;
 import io.arewealive.failover.ScheduleStatus.RunState;
-import io.arewealive.failover.ScheduledTask;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +15,7 @@ final class ScheduledTaskRunner {
 
     private final Threads threads;
     private final Ended ended;
-    private final Map<String, ScheduledTask> tasks = new HashMap<>();
+    private final Map<String, JobTask> tasks = new HashMap<>();
     private final Map<String, Thread> running = new HashMap<>();
 
     /** Receives the outcome of runs. */
@@ -28,35 +28,43 @@ final class ScheduledTaskRunner {
         this.ended = ended;
     }
 
-    synchronized void put(String name, ScheduledTask task) {
+    synchronized void put(String name, JobTask task) {
         tasks.put(name, task);
     }
 
     /** Removes a job and interrupts a run in progress. Returns whether the job was registered. */
-    synchronized boolean remove(String name, ScheduledTask task) {
+    synchronized boolean remove(String name, JobTask task) {
         if (!tasks.remove(name, task)) {
             return false;
         }
-        Optional.ofNullable(running.get(name)).ifPresent(Thread::interrupt);
+        interrupt(name);
         return true;
     }
 
-    synchronized void begin(String name, Instant due) {
-        ScheduledTask task = tasks.get(name);
+    synchronized void interrupt(String name) {
+        Optional.ofNullable(running.get(name)).ifPresent(Thread::interrupt);
+    }
+
+    synchronized void begin(String name, JobRun run) {
+        JobTask task = tasks.get(name);
         if (task == null) {
             ended.runEnded(name, RunState.FAILED, Optional.of("the job was removed from this node before it started"));
             return;
         }
-        Thread thread = threads.single("awa-task-" + threads.node() + "-" + name, () -> run(name, task, due));
-        running.put(name, thread);
-        thread.start();
+        Thread thread = threads.single("awa-task-" + threads.node() + "-" + name, () -> run(name, task, run));
+        try {
+            thread.start();
+            running.put(name, thread);
+        } catch (OutOfMemoryError e) { // the limit of threads; the lease must not be renewed for ever
+            ended.runEnded(name, RunState.FAILED, Optional.of(shortened(e.toString())));
+        }
     }
 
-    private void run(String name, ScheduledTask task, Instant due) {
+    private void run(String name, JobTask task, JobRun run) {
         RunState how = RunState.FAILED;
         Optional<String> why = Optional.empty();
         try {
-            task.run(due);
+            task.run(run);
             how = RunState.DONE;
         } catch (Throwable e) {
             why = Optional.of(shortened(e.toString()));

@@ -5,6 +5,7 @@ import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Role;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The nodes that can take over from this one, and therefore must be notified of its end. */
 public final class Successors {
@@ -31,6 +33,17 @@ public final class Successors {
                 .sorted(Comparator.comparing((NodeStatus node) -> node.role() != Role.LEADER)
                         .thenComparing(NodeStatus::name))
                 .map(node -> new GuardEndpoint(node.host(), node.port()))
+                .toList();
+    }
+
+    /** Returns the same, followed by all other nodes that are online: no record states which nodes have a job. */
+    static List<GuardEndpoint> withJobs(NodeSnapshot snapshot, Map<String, LeadershipState> leaderships) {
+        Stream<GuardEndpoint> others = snapshot.status().nodes().stream()
+                .filter(node -> node.state() == NodeState.ONLINE
+                        && !node.id().equals(snapshot.status().viewerId()))
+                .map(node -> new GuardEndpoint(node.host(), node.port()));
+        return Stream.concat(of(snapshot, leaderships).stream(), others)
+                .distinct()
                 .toList();
     }
 }

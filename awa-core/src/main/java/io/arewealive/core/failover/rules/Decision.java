@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.rules;
 
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.failover.JobRun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,11 +46,38 @@ public sealed interface Decision {
     /** Deletes the candidacy of this node. */
     record Withdraw(long number, Duration timeout, String name, Candidate candidate) implements Write {}
 
-    /** Records a run, if the current record has this revision; 0 if there is none. */
-    record Keep(long number, Duration timeout, String name, ScheduledRun run, long revision) implements Write {}
+    /** A write of the {@link ScheduleRules}. */
+    sealed interface JobWrite extends Write {}
+
+    /** Records a run and grants its lease, if no run of the job has a lease and the last one has this revision; 0 if there is none. */
+    record ClaimRun(
+            long number,
+            Duration timeout,
+            String name,
+            ScheduledRun run,
+            long revision,
+            String exitProofDigest,
+            Duration lease)
+            implements JobWrite {}
+
+    /** Renews the lease of a run. */
+    record RenewRun(long number, Duration timeout, long lease) implements JobWrite {}
+
+    /** Records the outcome of a run if its record has this revision, and releases its lease unless that is 0. */
+    record EndRun(long number, Duration timeout, String name, ScheduledRun run, long revision, long lease)
+            implements JobWrite {}
+
+    /** Releases the lease of a run whose record has been deleted or replaced. */
+    record ReleaseRun(long number, Duration timeout, long lease) implements JobWrite {}
 
     /** Runs a job for this due time. The end is reported to {@link ScheduleRules#ended}. */
-    record Begin(String name, Instant due) implements Decision {}
+    record Begin(String name, Instant due, long token) implements Decision, JobRun {}
+
+    /** Interrupts the run of a job, because it has lost its lease. */
+    record Interrupt(String name) implements Decision {}
+
+    /** Reports that the due times of a job cannot be determined. */
+    record BrokenJob(String name, RuntimeException cause) implements Decision {}
 
     /** This node is the leader until this time of its monotonic clock, unless a later decision changes that. */
     record Lead(String name, long token, long untilNanos, LeaderRecord holder) implements Decision {}

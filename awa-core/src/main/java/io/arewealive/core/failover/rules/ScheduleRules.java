@@ -3,6 +3,7 @@ package io.arewealive.core.failover.rules;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.core.failover.rules.ClusterSnapshot.StoredRun;
+import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.zip.CRC32;
 
 /**
@@ -20,7 +23,10 @@ import java.util.zip.CRC32;
  *
  * <p>The last run of each job is stored in a record. A node that finds a job due writes that it runs it, on condition that the record has
  * not changed since. One node succeeds, and runs the job only after it has seen its own write. If the node of a run is lost before it
- * reports the end, the outcome is unknown, and the run is not repeated. The next run waits until the last one has ended.
+ * reports the end, the outcome is unknown, and the run is not repeated.
+ *
+ * <p>The same write grants a lease, and no other run is claimed while it exists. The node renews it until the run has ended, and interrupts
+ * the run before the store can expire it.
  *
  * <p>Does no I/O: events and the time are the input, decisions the output. Not thread-safe.
  */
@@ -29,48 +35,44 @@ public final class ScheduleRules {
     /** How late a run may start if the job does not make up for missed due times. */
     static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
-    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration BROKEN_RETRY_DELAY = Duration.ofMinutes(1);
+    private static final Duration MAX_WAIT = Duration.ofDays(1);
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
     private static final long TURN_MILLIS = 40;
     private static final int MAX_TURNS = 10;
 
     private final long incarnation;
-    private final Map<String, Job> jobs = new TreeMap<>();
-    private final Map<Long, Job> pendingWrites = new HashMap<>();
+    private final Map<String, ScheduledJob> jobs = new TreeMap<>();
+    private final String exitProofDigest;
+    private final AbandonedRuns abandonedRuns;
+    private final Map<Long, Consumer<Outcome>> pendingWrites = new HashMap<>();
     private final List<Decision> decisions = new ArrayList<>();
     private long lastNumber;
     private long deadline = Long.MAX_VALUE;
     private boolean isWaitingForOthers;
     private Instant skippedUntil = Instant.MIN;
 
-    private static final class Job {
-        private final String name;
-        private final String schedule;
-        private final DueTimes due;
-        private final boolean makesUp;
-        private final Instant since;
-        private boolean isRegistered = true;
-        /** The revision that this node's last write replaces, until its outcome or a newer revision is known. */
-        private Optional<Long> writtenOver = Optional.empty();
+    private LeaseTiming leadershipTiming;
 
-        private Optional<Long> notBeforeNanos = Optional.empty();
-        /** The run in progress on this node, or whose end has not been recorded yet. */
-        private Optional<ScheduledRun> localRun = Optional.empty();
-
-        private Instant lastLocalDue = Instant.MIN;
-
-        private Job(String name, String schedule, DueTimes due, boolean makesUp, Instant since) {
-            this.name = name;
-            this.schedule = schedule;
-            this.due = due;
-            this.makesUp = makesUp;
-            this.since = since;
-        }
+    /**
+     * Creates the rules for one start of a node.
+     *
+     * @param start the incarnation of this node
+     * @param exitProofDigest the digest of the secret that proves the end of this process; empty if no guard watches it
+     * @param timing that of leaderships; no run has a shorter lease
+     */
+    public ScheduleRules(long start, String exitProofDigest, LeaseTiming timing) {
+        this.incarnation = start;
+        this.exitProofDigest = exitProofDigest;
+        this.abandonedRuns = new AbandonedRuns(start);
+        this.leadershipTiming = timing;
     }
 
-    /** @param start the incarnation of this node */
-    public ScheduleRules(long start) {
-        this.incarnation = start;
+    /** Changes the shortest lease of future runs. */
+    public void setTiming(LeaseTiming timing) {
+        leadershipTiming = timing;
     }
 
     /**
@@ -80,13 +82,24 @@ public final class ScheduleRules {
      * @param makesUp whether a missed due time is made up for later
      * @param now the wall-clock time. If the job has never run, earlier due times do not count as missed
      */
-    public void enter(String name, String schedule, DueTimes due, boolean makesUp, Instant now) {
-        var job = new Job(name, schedule, due, makesUp, now);
-        Job before = jobs.put(name, job);
-        if (before != null) {
-            job.localRun = before.localRun;
-            job.lastLocalDue = before.lastLocalDue;
+    public void enter(String name, String schedule, DueTimes due, boolean makesUp, JobOptions options, Instant now) {
+        var definition = new ScheduledJob.Definition(schedule, due, makesUp, options, now);
+        ScheduledJob job = jobs.computeIfAbsent(name, unused -> new ScheduledJob(name, definition));
+        job.definition = definition;
+        job.isRegistered = true;
+        job.notBeforeNanos = Optional.empty();
+    }
+
+    /** Reports that the process with this exit proof has ended, so that the leases of its runs can be released. */
+    public void processEnded(String endedProofDigest) {
+        if (!endedProofDigest.isEmpty()) {
+            abandonedRuns.processEnded(endedProofDigest);
         }
+    }
+
+    /** Reports for which times the cluster may have forgotten the leases that existed then. */
+    public void leasesLost(LongPredicate nanos) {
+        jobs.values().forEach(job -> job.localRun.ifPresent(local -> local.loseIfBegunAt(nanos)));
     }
 
     /** Treats all due times up to this one as done, because the records of their runs may have been lost. */
@@ -96,7 +109,7 @@ public final class ScheduleRules {
 
     /** Removes a job from this node. */
     public void withdraw(String name) {
-        Job job = jobs.get(name);
+        ScheduledJob job = jobs.get(name);
         if (job != null) {
             job.isRegistered = false;
         }
@@ -109,35 +122,37 @@ public final class ScheduleRules {
 
     /** Reports that a run on this node has ended. */
     public void ended(String name, RunState how, Optional<String> why, Instant now) {
-        Job job = jobs.get(name);
+        ScheduledJob job = jobs.get(name);
         if (job != null) {
-            job.localRun = job.localRun.map(run -> run.endedAs(how, now, why));
+            job.localRun.ifPresent(local -> local.ended(how, why, now));
         }
     }
 
     /** Reports the outcome of a write. */
     public void written(long number, Outcome outcome) {
-        Job job = pendingWrites.remove(number);
-        if (job != null) {
-            job.writtenOver = Optional.empty(); // successful or unknown, the record decides
-        }
+        Optional.ofNullable(pendingWrites.remove(number)).ifPresent(handler -> handler.accept(outcome));
     }
 
     /**
      * Returns what to do now.
      *
+     * @param leases the leases of the runs in progress, by the name of the job
      * @param wall the wall-clock time, which determines what is due
      */
-    public List<Decision> decide(ClusterSnapshot snapshot, long nowNanos, Instant wall) {
+    public List<Decision> decide(ClusterSnapshot snapshot, Map<String, RunLease> leases, long nowNanos, Instant wall) {
         deadline = Long.MAX_VALUE;
         isWaitingForOthers = false;
-        if (snapshot.complete()) {
-            for (Job job : List.copyOf(jobs.values())) {
-                if (!snapshot.unreadable().contains(job.name)) {
-                    decide(job, snapshot, nowNanos, wall);
-                }
+        for (ScheduledJob job : List.copyOf(jobs.values())) {
+            try {
+                decide(job, snapshot, Optional.ofNullable(leases.get(job.name)), nowNanos, wall);
+            } catch (RuntimeException e) { // the schedule or the stored due time may be beyond the calendar
+                job.notBeforeNanos = Optional.of(nowNanos + BROKEN_RETRY_DELAY.toNanos());
+                job.notBeforeNanos.ifPresent(this::wakeAt);
+                decisions.add(new Decision.BrokenJob(job.name, e));
             }
         }
+        decisions.addAll(abandonedRuns.decide(snapshot, leases, this::hasLocalRun, nowNanos));
+        wakeAt(abandonedRuns.deadlineNanos());
         List<Decision> now = List.copyOf(decisions);
         decisions.clear();
         return now;
@@ -158,68 +173,130 @@ public final class ScheduleRules {
         return jobs.values().stream().allMatch(job -> !job.isRegistered && job.localRun.isEmpty());
     }
 
-    private void decide(Job job, ClusterSnapshot snapshot, long nowNanos, Instant wall) {
+    private boolean hasLocalRun(String name) {
+        return Optional.ofNullable(jobs.get(name)).flatMap(job -> job.localRun).isPresent();
+    }
+
+    private void decide(
+            ScheduledJob job, ClusterSnapshot snapshot, Optional<RunLease> lease, long nowNanos, Instant wall) {
+        if (!snapshot.complete()) {
+            job.localRun
+                    .filter(local -> local.hasBegun() && !local.hasEnded())
+                    .ifPresent(local -> keep(job, local, true, nowNanos));
+            return;
+        }
         Optional<StoredRun> kept = Optional.ofNullable(snapshot.runs().get(job.name));
+        job.localRun = job.localRun.or(() -> kept.flatMap(each -> findWon(job, each.run(), lease, snapshot)));
         if (job.localRun.isPresent()) {
-            finish(job, kept, nowNanos);
-        } else if (kept.filter(each -> isToRunHere(job, each.run(), snapshot)).isPresent()) {
-            ScheduledRun run = kept.orElseThrow().run();
-            job.localRun = Optional.of(run);
-            job.lastLocalDue = run.due();
-            decisions.add(new Decision.Begin(job.name, run.due()));
+            follow(job, job.localRun.get(), kept, lease, nowNanos);
         } else if (!job.isRegistered) {
             jobs.remove(job.name);
-        } else if (isWriting(job, kept, nowNanos)) {
-            return;
-        } else if (kept.filter(each -> isRunning(each.run(), snapshot)).isPresent()) {
-            isWaitingForOthers = true;
-        } else {
+        } else if (lease.isEmpty()
+                && !snapshot.unreadable().contains(job.name)
+                && !isWriting(job, kept, nowNanos)
+                && !awaitsRunWithoutLease(job, kept, snapshot, nowNanos)) {
             claim(job, kept, snapshot, nowNanos, wall);
         }
     }
 
-    /** Returns whether this process has recorded this run as its own and has not started it yet. Each due time runs at most once. */
-    private boolean isToRunHere(Job job, ScheduledRun run, ClusterSnapshot snapshot) {
-        return run.state() == RunState.RUNNING
+    private Optional<LocalRun> findWon(
+            ScheduledJob job, ScheduledRun run, Optional<RunLease> lease, ClusterSnapshot snapshot) {
+        return lease.filter(
+                        each -> each.isOf(run) && run.state() == RunState.RUNNING && isClaimedOnly(job, run, snapshot))
+                .flatMap(each -> job.claim.map(
+                        claim -> new LocalRun(job.name, run, each.number(), claim.timing(), claim.sentNanos())));
+    }
+
+    /** Returns whether this process has recorded this run as its own and has not started it. Each due time runs at most once. */
+    private boolean isClaimedOnly(ScheduledJob job, ScheduledRun run, ClusterSnapshot snapshot) {
+        return job.claim.isPresent()
+                && run.ended().isEmpty()
                 && run.isOf(snapshot.self(), incarnation)
                 && !run.due().equals(job.lastLocalDue);
     }
 
-    private boolean isRunning(ScheduledRun run, ClusterSnapshot snapshot) {
-        return run.state() == RunState.RUNNING
-                && !run.node().equals(snapshot.self())
-                && Optional.ofNullable(snapshot.nodes().get(run.node()))
-                        .filter(ObservedNode::online)
-                        .isPresent();
-    }
-
-    /**
-     * Returns whether an earlier start of this node was killed during this run. Other nodes show the outcome as unknown while this node is
-     * away.
-     */
-    private boolean isOfFormerStart(ScheduledRun run, ClusterSnapshot snapshot) {
-        return run.state() == RunState.RUNNING && run.node().equals(snapshot.self()) && run.start() != incarnation;
-    }
-
-    private void finish(Job job, Optional<StoredRun> kept, long nowNanos) {
-        ScheduledRun run = job.localRun.orElseThrow();
-        if (run.state() == RunState.RUNNING) {
-            return; // still running
+    /** A run of an earlier version counts as in progress until its node has been away for as long as a lease would last. */
+    private boolean awaitsRunWithoutLease(
+            ScheduledJob job, Optional<StoredRun> kept, ClusterSnapshot snapshot, long nowNanos) {
+        Optional<ScheduledRun> running =
+                kept.map(StoredRun::run).filter(run -> run.state() == RunState.RUNNING && !run.isLeased());
+        isWaitingForOthers |= running.isPresent();
+        if (running.isEmpty() || isOnline(running.get(), snapshot)) {
+            job.absentSinceNanos = Optional.empty();
+            return running.isPresent();
         }
-        boolean stands = kept.filter(each -> each.run().due().equals(run.due())
-                        && each.run().isOf(run.node(), run.start())
-                        && each.run().state() == RunState.RUNNING)
+        long since = job.absentSinceNanos.orElse(nowNanos);
+        job.absentSinceNanos = Optional.of(since);
+        long until = since + timing(job, running.get().due()).timeToLive().toNanos();
+        if (nowNanos - until >= 0) {
+            return false;
+        }
+        wakeAt(until);
+        return true;
+    }
+
+    private static boolean isOnline(ScheduledRun run, ClusterSnapshot snapshot) {
+        return Optional.ofNullable(snapshot.nodes().get(run.node()))
+                .filter(ObservedNode::online)
                 .isPresent();
-        if (!stands) {
-            job.localRun = Optional.empty(); // its end is recorded, or another run has replaced it
+    }
+
+    private RunTiming timing(ScheduledJob job, Instant due) {
+        return RunTiming.of(job.definition.options(), job.definition.times(), due, leadershipTiming.lease());
+    }
+
+    private void follow(
+            ScheduledJob job, LocalRun local, Optional<StoredRun> kept, Optional<RunLease> lease, long nowNanos) {
+        boolean hasLease = lease.filter(each -> each.number() == local.token).isPresent();
+        Optional<StoredRun> own = kept.filter(each -> each.run().isSameAs(local.run()));
+        // An earlier version replaces the record of a run despite its lease.
+        if (!hasLease || (kept.isPresent() && own.isEmpty())) {
+            local.lose();
+        }
+        if (!local.hasEnded() && !local.isVoid()) {
+            keep(job, local, hasLease, nowNanos);
+        } else if (local.isVoid()
+                || own.filter(each -> each.run().ended().isEmpty()).isEmpty()) {
+            job.localRun = Optional.empty();
+            if (hasLease) {
+                decisions.add(new Decision.ReleaseRun(0, WRITE_TIMEOUT, local.token));
+            }
             wakeAt(nowNanos);
         } else if (!isWriting(job, kept, nowNanos)) {
-            write(job, run, kept.orElseThrow().revision(), nowNanos);
+            long revision = own.orElseThrow().revision();
+            decisions.add(new Decision.EndRun(
+                    beginWrite(job, revision, nowNanos),
+                    WRITE_TIMEOUT,
+                    job.name,
+                    local.run(),
+                    revision,
+                    hasLease ? local.token : 0));
         }
+    }
+
+    /** A lease that still exists is renewed after an interruption, too, so that other nodes wait for a task that is slow to stop. */
+    private void keep(ScheduledJob job, LocalRun local, boolean hasLease, long nowNanos) {
+        local.decide(nowNanos).ifPresent(decisions::add);
+        if (local.hasBegun()) {
+            job.claim = Optional.empty();
+            job.lastLocalDue = local.run().due();
+        }
+        if (!hasLease) {
+            return;
+        }
+        if (local.lease.takeRenewal(nowNanos)) {
+            pendingWrites.put(++lastNumber, outcome -> {
+                if (outcome.isDone()) {
+                    local.lease.renewed(nowNanos);
+                }
+            });
+            decisions.add(new Decision.RenewRun(lastNumber, WRITE_TIMEOUT, local.token));
+        }
+        wakeAt(local.lease.deadlineNanos(nowNanos));
     }
 
     /** Returns whether a write is pending, or was made so recently that its result may not be visible yet. */
-    private boolean isWriting(Job job, Optional<StoredRun> kept, long nowNanos) {
+    private boolean isWriting(ScheduledJob job, Optional<StoredRun> kept, long nowNanos) {
         long revision = kept.map(StoredRun::revision).orElse(0L);
         if (job.writtenOver.filter(over -> over == revision).isPresent()) {
             return true;
@@ -229,33 +306,36 @@ public final class ScheduleRules {
         return job.notBeforeNanos.isPresent();
     }
 
-    private void claim(Job job, Optional<StoredRun> kept, ClusterSnapshot snapshot, long nowNanos, Instant wall) {
-        Instant recorded = kept.map(each -> lastDue(job, each.run())).orElse(job.since);
+    private void claim(
+            ScheduledJob job, Optional<StoredRun> kept, ClusterSnapshot snapshot, long nowNanos, Instant wall) {
+        // A run that lost its lease before it began is still due.
+        Instant recorded = kept.map(StoredRun::run)
+                .map(run -> job.lastDue(run).minusMillis(isClaimedOnly(job, run, snapshot) ? 1 : 0))
+                .orElse(job.definition.since());
         Instant last = recorded.isAfter(skippedUntil) ? recorded : skippedUntil;
-        Optional<Instant> next = job.due.after(last);
+        Optional<Instant> next = job.definition.times().after(last);
         if (next.isEmpty()) {
             return;
         }
         if (next.get().isAfter(wall)) {
-            kept.filter(each -> isOfFormerStart(each.run(), snapshot))
-                    .ifPresent(each -> write(job, each.run().lost(), each.revision(), nowNanos));
-            wakeAt(nowNanos + Duration.between(wall, next.get()).toNanos());
+            wakeAt(next.get(), wall, nowNanos);
             return;
         }
-        Instant due = job.due.upTo(wall).filter(latest -> latest.isAfter(last)).orElse(next.get());
-        if (!job.makesUp && Duration.between(due, wall).compareTo(MAX_DELAY) > 0) {
-            job.due
-                    .after(wall)
-                    .ifPresent(later ->
-                            wakeAt(nowNanos + Duration.between(wall, later).toNanos()));
+        Instant due = job.definition
+                .times()
+                .upTo(wall)
+                .filter(latest -> latest.isAfter(last))
+                .orElse(next.get());
+        if (!job.definition.makesUp() && Duration.between(due, wall).compareTo(MAX_DELAY) > 0) {
+            job.definition.times().after(wall).ifPresent(later -> wakeAt(later, wall, nowNanos));
             return;
         }
         Instant turn = due.plusMillis(TURN_MILLIS * turn(job, due, snapshot));
         if (wall.isBefore(turn)) {
-            wakeAt(nowNanos + Duration.between(wall, turn).toNanos());
+            wakeAt(turn, wall, nowNanos);
         } else if (snapshot.quorum()) {
             var run = new ScheduledRun(
-                    job.schedule,
+                    job.definition.schedule(),
                     due,
                     snapshot.self(),
                     snapshot.name(),
@@ -263,19 +343,22 @@ public final class ScheduleRules {
                     RunState.RUNNING,
                     wall,
                     Optional.empty(),
-                    Optional.empty());
-            write(job, run, kept.map(StoredRun::revision).orElse(0L), nowNanos);
+                    Optional.empty(),
+                    true);
+            long revision = kept.map(StoredRun::revision).orElse(0L);
+            RunTiming timing = timing(job, due);
+            job.claimed(revision, nowNanos, timing);
+            decisions.add(new Decision.ClaimRun(
+                    beginWrite(job, revision, nowNanos),
+                    WRITE_TIMEOUT,
+                    job.name,
+                    run,
+                    revision,
+                    exitProofDigest,
+                    timing.timeToLive()));
         } else {
             isWaitingForOthers = true;
         }
-    }
-
-    /**
-     * Returns the last due time. After a change of the schedule, due times before the change do not count as missed: the job ran by the
-     * former schedule.
-     */
-    private static Instant lastDue(Job job, ScheduledRun run) {
-        return run.schedule().equals(job.schedule) || run.due().isAfter(job.since) ? run.due() : job.since;
     }
 
     /**
@@ -284,19 +367,17 @@ public final class ScheduleRules {
      */
     public Map<String, String> conflicts(ClusterSnapshot snapshot) {
         Map<String, String> conflicts = new TreeMap<>();
-        for (Job job : jobs.values()) {
+        for (ScheduledJob job : jobs.values()) {
             Optional.ofNullable(snapshot.runs().get(job.name))
                     .map(StoredRun::run)
-                    .filter(run -> job.isRegistered && !run.schedule().equals(job.schedule))
+                    .filter(run -> job.isRegistered && !run.schedule().equals(job.definition.schedule()))
                     .filter(run ->
-                            !run.node().equals(snapshot.self()) && run.due().isAfter(job.since))
-                    .filter(run -> Optional.ofNullable(snapshot.nodes().get(run.node()))
-                            .filter(ObservedNode::online)
-                            .isPresent())
+                            !run.node().equals(snapshot.self()) && run.due().isAfter(job.definition.since()))
+                    .filter(run -> isOnline(run, snapshot))
                     .ifPresent(run -> conflicts.put(
                             job.name,
                             run.name() + " uses \"" + run.schedule() + "\", " + snapshot.name() + " uses \""
-                                    + job.schedule + "\""));
+                                    + job.definition.schedule() + "\""));
         }
         return conflicts;
     }
@@ -305,7 +386,7 @@ public final class ScheduleRules {
      * Returns a position that differs between nodes and runs. It determines a short delay, so that usually one node writes at a time, and
      * not always the same one.
      */
-    private static int turn(Job job, Instant due, ClusterSnapshot snapshot) {
+    private static int turn(ScheduledJob job, Instant due, ClusterSnapshot snapshot) {
         long mine = rank(job, due, snapshot.self().toString());
         return (int) Math.min(
                 MAX_TURNS,
@@ -316,17 +397,23 @@ public final class ScheduleRules {
                         .count());
     }
 
-    private static long rank(Job job, Instant due, String node) {
+    private static long rank(ScheduledJob job, Instant due, String node) {
         var hash = new CRC32();
         hash.update((job.name + due + node).getBytes(StandardCharsets.UTF_8));
         return hash.getValue();
     }
 
-    private void write(Job job, ScheduledRun run, long revision, long nowNanos) {
+    /** Returns the number of a new write that replaces this revision. */
+    private long beginWrite(ScheduledJob job, long revision, long nowNanos) {
         job.writtenOver = Optional.of(revision);
         job.notBeforeNanos = Optional.of(nowNanos + RETRY_DELAY.toNanos());
-        pendingWrites.put(++lastNumber, job);
-        decisions.add(new Decision.Keep(lastNumber, WRITE_TIMEOUT, job.name, run, revision));
+        // Successful or unknown, the record decides.
+        pendingWrites.put(++lastNumber, outcome -> job.writtenOver = Optional.empty());
+        return lastNumber;
+    }
+
+    private void wakeAt(Instant time, Instant wall, long nowNanos) {
+        wakeAt(nowNanos + (time.isAfter(wall.plus(MAX_WAIT)) ? MAX_WAIT : Duration.between(wall, time)).toNanos());
     }
 
     private void wakeAt(long nanos) {

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param began when the run started, by that node's clock
  * @param ended when the run ended, by that node's clock
  * @param message what went wrong
+ * @param isLeased whether the run began with a {@link RunLease}; those of earlier versions have none
  */
 public record ScheduledRun(
         String schedule,
@@ -27,7 +28,13 @@ public record ScheduledRun(
         RunState state,
         Instant began,
         Optional<Instant> ended,
-        Optional<String> message) {
+        Optional<String> message,
+        boolean isLeased) {
+
+    /** Returns whether both describe the same run, in whatever state. */
+    boolean isSameAs(ScheduledRun other) {
+        return isOf(other.node, other.start) && due.equals(other.due);
+    }
 
     boolean isOf(NodeId other, long otherStart) {
         return node.equals(other) && start == otherStart;
@@ -35,10 +42,10 @@ public record ScheduledRun(
 
     /** Returns a copy with an unknown outcome, for a process that ended before it reported one. */
     ScheduledRun lost() {
-        return new ScheduledRun(schedule, due, node, name, start, RunState.UNKNOWN, began, ended, message);
+        return new ScheduledRun(schedule, due, node, name, start, RunState.UNKNOWN, began, ended, message, isLeased);
     }
 
     ScheduledRun endedAs(RunState how, Instant when, Optional<String> why) {
-        return new ScheduledRun(schedule, due, node, name, start, how, began, Optional.of(when), why);
+        return new ScheduledRun(schedule, due, node, name, start, how, began, Optional.of(when), why, isLeased);
     }
 }

@@ -16,6 +16,7 @@ import io.arewealive.core.failover.rules.LeadershipRules;
 import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.failover.rules.ScheduleRules;
 import io.arewealive.core.records.RecordCache;
+import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvKeys;
@@ -39,7 +40,8 @@ import java.util.UUID;
  * state, which responds late, loses responses and changes its leader. Processes are killed, paused and disconnected, and clocks drift. The
  * other nodes usually receive the exit proof of a killed process immediately, but sometimes late, repeatedly or never.
  *
- * <p>A leadership must never have two leaders at once, fencing tokens must not decrease, and no due time of the job may run twice. After the
+ * <p>A leadership must never have two leaders at once, fencing tokens must not decrease, and no due time of the job may run twice or
+ * beside another run, unless that one was paused. After the
  * last fault, each leadership must have a leader again, and the job must run at every due time.
  */
 final class LeaseSimulation {
@@ -243,6 +245,9 @@ final class LeaseSimulation {
         private long pausedUntil;
         private long disconnectedUntil;
         private int nextChange;
+        /** The token of the run in progress; 0 if there is none. */
+        private long runToken;
+
         private long nextWakeup = Long.MAX_VALUE;
         /** How many times in a row the rules requested the next decision immediately. */
         private int immediateDecisions;
@@ -279,8 +284,9 @@ final class LeaseSimulation {
             stopping.clear();
             nextWakeup = Long.MAX_VALUE;
             leaderships = new LeadershipRules(incarnation, exitProof(), TIMING);
-            schedules = new ScheduleRules(incarnation);
-            schedules.enter("tick", "every 2s", new IntervalTimes(JOB_INTERVAL), true, wall());
+            schedules = new ScheduleRules(incarnation, exitProof(), TIMING);
+            runToken = 0;
+            schedules.enter("tick", "every 2s", new IntervalTimes(JOB_INTERVAL), true, JobOptions.DEFAULT, wall());
             NAMES.forEach(name -> leaderships.enter(name, name.equals("a") ? number : 0, false));
             readAll();
             run(this::decide);
@@ -339,7 +345,9 @@ final class LeaseSimulation {
                     nodes,
                     !isDisconnected());
             leaderships.decide(snapshot, clock(), wall()).forEach(this::execute);
-            schedules.decide(snapshot, clock(), wall()).forEach(this::execute);
+            schedules
+                    .decide(snapshot, RunLeases.of(records.snapshot()), clock(), wall())
+                    .forEach(this::execute);
             long deadline = Math.min(leaderships.deadlineNanos(), schedules.deadlineNanos());
             immediateDecisions = deadline <= clock() ? immediateDecisions + 1 : 0;
             require(immediateDecisions < MAX_IMMEDIATE_DECISIONS, "the rules decide again and again without a change");
@@ -372,10 +380,16 @@ final class LeaseSimulation {
         private void execute(Decision decision) {
             if (decision instanceof Decision.Begin begin) {
                 require(startedRuns.add(begin.due()), "the run due at " + begin.due() + " is started twice");
-                schedule(random.nextLong(800) * MILLI, () -> {
-                    schedules.ended(begin.name(), RunState.DONE, Optional.empty(), wall());
-                    decide();
-                });
+                require(
+                        processes.stream().noneMatch(Process::runsJob),
+                        "the run due at " + begin.due() + " overlaps with another");
+                require(begin.token() > tokens.getOrDefault("tick", 0L), "the token of a run does not increase");
+                tokens.put("tick", begin.token());
+                runToken = begin.token();
+                boolean isLong = now < FAULT_PERIOD - 8 * SECOND && random.nextInt(3) == 0;
+                endRunAfter(random.nextLong(isLong ? 12_000 : 800) * MILLI);
+            } else if (decision instanceof Decision.Interrupt) {
+                endRunAfter(random.nextLong(250) * MILLI);
             } else if (decision instanceof Decision.Lead lead) {
                 held.put(lead.name(), new Held(lead.token(), lead.untilNanos()));
                 checkLeaders();
@@ -393,6 +407,22 @@ final class LeaseSimulation {
             } else {
                 send((Decision.Write) decision);
             }
+        }
+
+        /** After a pause, a run needs a moment to stop. */
+        private boolean runsJob() {
+            return isRunning && runToken != 0 && now > pausedUntil + 251 * MILLI;
+        }
+
+        private void endRunAfter(long delay) {
+            long token = runToken;
+            schedule(delay, () -> {
+                if (runToken == token) {
+                    runToken = 0;
+                    schedules.ended("tick", RunState.DONE, Optional.empty(), wall());
+                    decide();
+                }
+            });
         }
 
         private void send(Decision.Write write) {
@@ -437,7 +467,7 @@ final class LeaseSimulation {
         }
 
         private void complete(Decision.Write write, Outcome outcome) {
-            if (write instanceof Decision.Keep) {
+            if (write instanceof Decision.JobWrite) {
                 schedules.written(write.number(), outcome);
             } else {
                 leaderships.written(write.number(), outcome, clock());
@@ -465,6 +495,7 @@ final class LeaseSimulation {
                     if (!isDisconnected()) {
                         run(() -> {
                             leaderships.processEnded(exitProof);
+                            schedules.processEnded(exitProof);
                             decide();
                         });
                     }

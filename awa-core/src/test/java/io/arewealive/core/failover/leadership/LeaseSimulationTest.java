@@ -46,7 +46,7 @@ class LeaseSimulationTest {
     static List<PlantedBug> bugs() {
         return List.of(
                 PlantedBug.named("a holder that counts its lease from the response")
-                        .seenAt(188)
+                        .seenAt(295)
                         .in(
                                 "failover/rules/LeadershipRules",
                                 "renewed(renew, done.nanos(), outcome);",
@@ -65,13 +65,15 @@ class LeaseSimulationTest {
                                 "due.forEach(leadership -> leadership.lastAttemptNanos = nowNanos);",
                                 "due.forEach(leadership -> { leadership.lastAttemptNanos = nowNanos; leadership.renewed(nowNanos, timing.tenure().toNanos()); });"),
                 PlantedBug.named("a lease of an earlier claim that is used without a renewal")
-                        .seenAt(91)
+                        .seenAt(578)
                         .in("failover/rules/LeadershipRules", "leadership.isConfirmed = false;", ""),
                 PlantedBug.named("an offline node that is considered to have ended")
                         .in(
                                 "failover/rules/OrphanedLeases",
                                 ".filter(held -> ended.contains(held.holder().exitProofDigest()))",
                                 ".filter(held -> !snapshot.nodes().get(held.holder().node()).online())"),
+                PlantedBug.named("a run that continues without renewals")
+                        .in("failover/rules/LocalRun", "(isLost || !lease.isCertainAt(nowNanos))", "isLost"),
                 PlantedBug.named("a claim that overwrites the current holder")
                         .seenAt(104)
                         .in(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.core.failover.rules.ClusterSnapshot.StoredRun;
+import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
@@ -26,13 +27,13 @@ class ScheduleRulesTest {
     private static final NodeId OTHER = new NodeId(new UUID(1, 2));
     private static final Instant MIDNIGHT = Instant.parse("2026-03-10T00:00:00Z");
 
-    private final ScheduleRules rules = new ScheduleRules(1);
+    private final ScheduleRules rules = new ScheduleRules(1, "", new LeaseTiming(Duration.ofSeconds(2)));
 
     /** The job ran at 2:00 by the schedule of the previous release. At 10:00 the node was started with a different schedule. */
     @ParameterizedTest
     @CsvSource({"2, false", "4, false", "9, false", "11, true"})
     void changeOfScheduleDoesNotRepeatRunOfToday(int newHour, boolean runsToday) {
-        rules.enter("report", "new", daily(newHour), true, hour(10));
+        rules.enter("report", "new", daily(newHour), true, JobOptions.DEFAULT, hour(10));
 
         boolean runs = false;
         for (int minute = 0; minute < 14 * 60; minute++) {
@@ -41,10 +42,11 @@ class ScheduleRulesTest {
                     rules
                             .decide(
                                     snapshotAfterRun("old", hour(2)),
+                                    Map.of(),
                                     Duration.between(MIDNIGHT, now).toNanos(),
                                     now)
                             .stream()
-                            .anyMatch(Decision.Keep.class::isInstance);
+                            .anyMatch(Decision.ClaimRun.class::isInstance);
         }
 
         assertEquals(runsToday, runs);
@@ -53,18 +55,19 @@ class ScheduleRulesTest {
     @ParameterizedTest
     @CsvSource({"25, true", "26, false", "27, false"})
     void runThatWasDueBeforeARecoveryIsNotMadeUp(int recoveryHour, boolean runs) {
-        rules.enter("report", "daily", daily(2), true, hour(0));
+        rules.enter("report", "daily", daily(2), true, JobOptions.DEFAULT, hour(0));
 
         rules.skipUntil(hour(recoveryHour));
 
         assertEquals(
                 runs,
-                !rules.decide(snapshotAfterRun("daily", hour(2)), 0, hour(28)).isEmpty());
+                !rules.decide(snapshotAfterRun("daily", hour(2)), Map.of(), 0, hour(28))
+                        .isEmpty());
     }
 
     @Test
     void reportsNodesWithDifferentSchedules() {
-        rules.enter("report", "new", daily(4), true, hour(1));
+        rules.enter("report", "new", daily(4), true, JobOptions.DEFAULT, hour(1));
 
         assertEquals(Map.of(), rules.conflicts(snapshotAfterRun("new", hour(2))));
         assertEquals(
@@ -99,7 +102,7 @@ class ScheduleRulesTest {
 
     private static ClusterSnapshot snapshotAfterRun(String schedule, Instant due) {
         var run = new ScheduledRun(
-                schedule, due, OTHER, "db-2", 1, RunState.DONE, due, Optional.of(due), Optional.empty());
+                schedule, due, OTHER, "db-2", 1, RunState.DONE, due, Optional.of(due), Optional.empty(), true);
         return new ClusterSnapshot(
                 SELF,
                 "db-1",

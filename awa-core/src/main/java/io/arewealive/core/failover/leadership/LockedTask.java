@@ -1,0 +1,93 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.rules.RenewedLease;
+import io.arewealive.failover.LeaderTask;
+import io.arewealive.kv.KvWrite;
+import java.time.Duration;
+
+/** A task under a lock, which the thread of the controller renews meanwhile. Thread-safe. */
+final class LockedTask {
+
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
+    private static final int RENEWALS_PER_LEASE = 5;
+
+    private final ControllerContext context;
+    private final String name;
+    private final long token;
+    private final long requestedNanos;
+    private final RenewedLease lease;
+    private final Thread caller = Thread.currentThread();
+    private boolean isGone;
+    private boolean isLost;
+    private boolean hasEnded;
+
+    /** Called on the thread that runs the task. */
+    LockedTask(ControllerContext context, String name, long token, long requestedNanos, Duration atMost) {
+        this.context = context;
+        this.name = name;
+        this.token = token;
+        this.requestedNanos = requestedNanos;
+        this.lease = new RenewedLease(
+                requestedNanos, atMost.minus(atMost.dividedBy(10)), atMost.dividedBy(RENEWALS_PER_LEASE));
+    }
+
+    void run(LeaderTask task) throws Exception {
+        boolean wasLost;
+        try {
+            task.run(token);
+        } finally {
+            wasLost = end();
+        }
+        if (wasLost) {
+            throw new InterruptedException("the lock " + name + " was lost while its task was running");
+        }
+    }
+
+    /** Returns whether the lock was lost. The caller receives an exception then, and its thread does not remain interrupted. */
+    private synchronized boolean end() {
+        hasEnded = true;
+        if (isLost) {
+            Threads.clearInterrupt();
+        }
+        return isLost;
+    }
+
+    /** Renews the lock or interrupts the task if that is due. Returns when to call this again. */
+    synchronized long tick(long nowNanos) {
+        if (isGone
+                || !lease.isCertainAt(nowNanos)
+                || context.snapshot().get().keys().freshness().isLeaseLost(requestedNanos)) {
+            interrupt();
+        }
+        if (isGone) {
+            return Long.MAX_VALUE;
+        }
+        if (lease.takeRenewal(nowNanos)) {
+            context.store()
+                    .submit(
+                            new Command.Write(new KvWrite.Renew(token)),
+                            WRITE_TIMEOUT,
+                            outcome -> answered(outcome, nowNanos));
+        }
+        return lease.deadlineNanos(nowNanos);
+    }
+
+    private synchronized void answered(Outcome outcome, long sentNanos) {
+        if (outcome.isDone()) {
+            lease.renewed(sentNanos);
+        } else if (outcome.isRefused(Refusal.LEASE_GONE)) {
+            isGone = true;
+        }
+    }
+
+    synchronized void interrupt() {
+        if (!isLost && !hasEnded) {
+            isLost = true;
+            caller.interrupt();
+        }
+    }
+}
