@@ -167,11 +167,20 @@ final class Controllers {
 
     /** Notifies the components of a new snapshot. Called from the loop only; returns immediately. */
     void snapshotChanged() {
-        leaderships.snapshotChanged();
-        unservedPackages.update();
-        services.snapshotChanged();
-        executor.snapshotChanged();
-        checks.snapshotChanged();
+        isolated("the update of leaderships", leaderships::snapshotChanged);
+        isolated("the search for unserved packages", unservedPackages::update);
+        isolated("the update of services", services::snapshotChanged);
+        isolated("the update of actions", executor::snapshotChanged);
+        isolated("the update of checks", checks::snapshotChanged);
+    }
+
+    /** An exception would end the loop, and with it the node. */
+    private void isolated(String what, Runnable update) {
+        try {
+            update.run();
+        } catch (RuntimeException e) {
+            threads.failed(what, e);
+        }
     }
 
     /**

@@ -127,20 +127,14 @@ final class StatusAssembler {
         heap.refusal(snapshots.latest().settings()).ifPresent(why -> added.add(tooLarge(status.viewer(), why)));
         added.addAll(threads.problems());
         RecordSnapshot now = records.snapshot();
-        LeadershipView leadershipView = LeadershipView.of(now, status.quorum());
-        List<LeadershipStatus> leaderships = ColocatedPackages.next(now, leadershipView.withNext(status));
-        added.addAll(VacantLeaderships.problems(status, leaderships, PackageSection::isOfPackage));
-        List<DriverStatus> driverStatuses = drivers.get();
-        added.addAll(localProblems.get());
-        List<ScheduleStatus> schedules = nextRuns.addTo(LastRuns.seen(leadershipView.schedules(), status));
-        added.addAll(LastRuns.problems(schedules));
-        added.addAll(LastRuns.conflicts(scheduleConflicts.get()));
-        List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
-        added.addAll(PackageProblems.of(packages, now, status));
-        added.addAll(WorkerProgress.problems(now));
-        Sections withServices = services.addTo(status.sections(), now, status);
-        added.addAll(services.problems(withServices, status.quorum()));
-        added.addAll(services.differences());
+        List<LeadershipStatus> leaderships =
+                part("leaderships", List.of(), added, () -> leaderships(now, status, added));
+        List<DriverStatus> driverStatuses = part("hooks", List.of(), added, () -> drivers(added));
+        List<ScheduleStatus> schedules = part("schedules", List.of(), added, () -> schedules(now, status, added));
+        List<PackageStatus> packages =
+                part("packages", List.of(), added, () -> packages(now, leaderships, status, added));
+        added.addAll(part("workers", List.of(), added, () -> WorkerProgress.problems(now)));
+        Sections withServices = part("services", status.sections(), added, () -> withServices(now, status, added));
         Sections sections = withServices
                 .with(Section.LEADERSHIPS, leaderships)
                 .with(Section.SCHEDULES, schedules)
@@ -159,6 +153,57 @@ final class StatusAssembler {
         ClusterStatus shown = with(status, added).with(sections);
         last = new AssembledStatus(status, added, shown);
         return shown;
+    }
+
+    /** Returns one part of the status. If that fails, it adds a critical problem, because the part may have contained one. */
+    private <T> T part(String name, T fallback, List<Problem> added, Supplier<T> source) {
+        try {
+            return source.get();
+        } catch (RuntimeException e) {
+            threads.failed("the status of " + name, e);
+            added.add(new Problem(
+                    Severity.CRITICAL,
+                    threads.node(),
+                    "the status of " + name + " is unknown: " + e,
+                    "the log of " + threads.node() + " contains the stack trace; report it"));
+            return fallback;
+        }
+    }
+
+    private static List<LeadershipStatus> leaderships(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
+        List<LeadershipStatus> leaderships = ColocatedPackages.next(
+                now, LeadershipView.of(now, status.quorum()).withNext(status));
+        added.addAll(VacantLeaderships.problems(status, leaderships, PackageSection::isOfPackage));
+        return leaderships;
+    }
+
+    private List<DriverStatus> drivers(List<Problem> added) {
+        List<DriverStatus> driverStatuses = drivers.get();
+        added.addAll(localProblems.get());
+        return driverStatuses;
+    }
+
+    private List<ScheduleStatus> schedules(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
+        List<ScheduleStatus> schedules = nextRuns.addTo(
+                LastRuns.seen(LeadershipView.of(now, status.quorum()).schedules(), status));
+        added.addAll(LastRuns.problems(schedules));
+        added.addAll(LastRuns.unusableRecords(now));
+        added.addAll(LastRuns.conflicts(scheduleConflicts.get()));
+        return schedules;
+    }
+
+    private static List<PackageStatus> packages(
+            RecordSnapshot now, List<LeadershipStatus> leaderships, ClusterStatus status, List<Problem> added) {
+        List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
+        added.addAll(PackageProblems.of(packages, now, status));
+        return packages;
+    }
+
+    private Sections withServices(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
+        Sections withServices = services.addTo(status.sections(), now, status);
+        added.addAll(services.problems(withServices, status.quorum()));
+        added.addAll(services.differences());
+        return withServices;
     }
 
     private ClusterStatus with(ClusterStatus status, List<Problem> added) {

@@ -18,6 +18,7 @@ import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +70,22 @@ class StatusAssemblerTest {
         assertSame(shown, statusAssembler.status(), "the status is assembled once per snapshot");
         threads.failed("awa-snmp-db-1", new AssertionError("planted"));
         assertEquals(3, statusAssembler.status().problems().size());
+    }
+
+    @Test
+    void showsFailedPartAsUnknownAndKeepsTheOthers() {
+        statusAssembler.setSources(
+                () -> {
+                    throw new IllegalStateException("planted");
+                },
+                () -> Map.of("report", "a conflict"));
+
+        ClusterStatus shown = statusAssembler.status();
+
+        assertEquals(List.of(Severity.CRITICAL, Severity.WARNING), severities(shown));
+        assertEquals(
+                "the status of hooks is unknown: java.lang.IllegalStateException: planted",
+                shown.problems().get(0).message());
     }
 
     private static List<Severity> severities(ClusterStatus status) {
