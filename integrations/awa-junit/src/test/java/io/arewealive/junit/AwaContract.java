@@ -20,6 +20,8 @@ import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
@@ -47,7 +49,10 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -169,6 +174,55 @@ abstract class AwaContract {
         second.closeAfter(HOUR);
         assertFalse(second.isHeld());
         assertEquals(Optional.empty(), failover().tryLock("migration", HOUR));
+    }
+
+    @Test
+    void taskKeepsItsLockBeyondItsTime() throws Exception {
+        Duration time = Duration.ofSeconds(3);
+
+        assertTrue(failover().tryRun("slow", time, token -> {
+            failover().tryLock("timer", time).orElseThrow();
+            letLeasesRun(time);
+            failover().awaitLock("timer", SECOND, LIMIT).acquired().orElseThrow();
+            assertInstanceOf(LockAttempt.LockedElsewhere.class, failover().attemptLock("slow", HOUR));
+        }));
+    }
+
+    @Test
+    void runAndTaskUnderLockAreInterruptedWithoutQuorum() throws Exception {
+        BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
+        var interrupted = new CountDownLatch(2);
+        LeaderTask work = token -> {
+            tokens.add(token);
+            try {
+                interrupted.await();
+            } catch (InterruptedException e) {
+                interrupted.countDown();
+            }
+        };
+        var locked = new FutureTask<>(() -> failover().tryRun("endless", Duration.ofSeconds(3), work));
+        new Thread(locked).start();
+        next(tokens);
+        Registration job = failover()
+                .schedule(
+                        "endless",
+                        Schedule.every(Duration.ofMinutes(1)),
+                        JobOptions.DEFAULT.withLease(SECOND),
+                        run -> work.run(run.token()));
+        new Thread(() -> advanceClock(Duration.ofMinutes(1))).start(); // the in-memory node waits for the run
+        long first = next(tokens);
+
+        withoutQuorum(() -> {
+            assertTrue(interrupted.await(LIMIT.toSeconds(), TimeUnit.SECONDS));
+            return true;
+        });
+
+        assertInstanceOf(
+                InterruptedException.class,
+                assertThrows(ExecutionException.class, locked::get).getCause());
+        advanceClock(Duration.ofMinutes(1));
+        assertTrue(next(tokens) > first);
+        job.close();
     }
 
     @Test
@@ -350,6 +404,8 @@ abstract class AwaContract {
                 () -> failover().leadership("-import"),
                 () -> failover().leaderOf(".."),
                 () -> failover().schedule("a b", Schedule.every(HOUR), due -> {}),
+                () -> JobOptions.DEFAULT.withLease(Duration.ofMillis(999)),
+                () -> JobOptions.DEFAULT.withLease(HOUR.plus(SECOND)),
                 () -> failover().tryLock("short", Duration.ofMillis(999)),
                 () -> store().get("a//b"),
                 () -> store().get("key", Consistency.LINEAR, Duration.ZERO),
@@ -387,7 +443,10 @@ abstract class AwaContract {
     }
 
     private List<String> lastRuns() {
-        return awa().status().schedules().stream().map(AwaContract::describe).toList();
+        return awa().status().schedules().stream()
+                .filter(run -> run.name().equals("nightly"))
+                .map(AwaContract::describe)
+                .toList();
     }
 
     private static String describe(ScheduleStatus run) {

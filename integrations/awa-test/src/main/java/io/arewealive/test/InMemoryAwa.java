@@ -147,13 +147,16 @@ public final class InMemoryAwa implements Awa {
 
     /**
      * Takes the quorum away. All leaderships are lost; writes, linearizable reads and new locks fail; no job starts, and no lease expires.
-     * Idempotent.
+     * Runs of jobs and tasks under a lock are interrupted. Idempotent.
      */
     public void loseQuorum() {
         control(() -> setQuorum(false));
     }
 
-    /** Restores the quorum. Leaders are elected, jobs make up for missed due times, and each lease has its full time again. Idempotent. */
+    /**
+     * Restores the quorum. Leaders are elected, jobs make up for missed due times, locks whose time is over end, and each other lease has its
+     * full time again. Idempotent.
+     */
     public void regainQuorum() {
         control(() -> setQuorum(true));
     }
@@ -170,8 +173,11 @@ public final class InMemoryAwa implements Awa {
             listeners.quorumChanged(quorum);
             failover.elections().forEach(Election::decide);
             if (quorum) {
-                leases.renewAll();
+                leases.resume();
                 jobs.startMissed();
+            } else {
+                jobs.loseLeases();
+                failover.interruptLockedTasks();
             }
         }
     }
@@ -188,6 +194,7 @@ public final class InMemoryAwa implements Awa {
             node.close();
             failover.elections().forEach(Election::withdraw);
             jobs.close();
+            failover.interruptLockedTasks();
         });
     }
 

@@ -5,6 +5,9 @@ import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobTask;
+import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LeadershipStatus;
@@ -58,7 +61,33 @@ final class InMemoryFailover implements Failover {
     @Override
     public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
         Objects.requireNonNull(task, "task");
+        return schedule(name, schedule, JobOptions.DEFAULT, run -> task.run(run.due()));
+    }
+
+    @Override
+    public Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
+        Objects.requireNonNull(options, "options");
+        Objects.requireNonNull(task, "task");
         return node.compute(() -> jobs.register(checked(name), schedule, task));
+    }
+
+    @Override
+    public LockAttempt attemptRun(String name, Duration atMost, LeaderTask task) throws Exception {
+        LockAttempt attempt = node.compute(() -> locks.attemptForTask(checked(name), atMost));
+        if (attempt instanceof LockAttempt.Acquired acquired) {
+            boolean wasLost;
+            try (ClusterLock lock = acquired.lock()) {
+                try {
+                    task.run(lock.token());
+                } finally {
+                    wasLost = node.compute(() -> locks.endTask(lock));
+                }
+            }
+            if (wasLost) {
+                throw new InterruptedException("the lock " + name + " was lost while its task was running");
+            }
+        }
+        return attempt;
     }
 
     @Override
@@ -84,6 +113,10 @@ final class InMemoryFailover implements Failover {
     @Override
     public void dismiss(String driver) {
         throw InMemoryAwa.unsupported("failover().dismiss()");
+    }
+
+    void interruptLockedTasks() {
+        locks.interruptTasks();
     }
 
     Registration holdLockElsewhere(String name) {

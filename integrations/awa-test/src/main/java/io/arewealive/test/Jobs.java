@@ -1,16 +1,19 @@
 package io.arewealive.test;
 
+import io.arewealive.failover.JobRun;
+import io.arewealive.failover.JobTask;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.failover.ScheduleStatus.RunState;
-import io.arewealive.failover.ScheduledTask;
 import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Runs scheduled jobs when the manual clock reaches their due times. Callers hold the node's monitor. */
@@ -25,14 +28,19 @@ final class Jobs {
     private final Map<String, Thread> running = new HashMap<>();
     private final Map<String, ScheduleStatus> lastRuns = new TreeMap<>();
 
+    /** The jobs whose run in progress has lost its lease. */
+    private final Set<String> lost = new HashSet<>();
+
+    private record Run(Instant due, long token) implements JobRun {}
+
     private static final class Job {
         private final String name;
         private final Schedule schedule;
         private final DueTimes times;
-        private final ScheduledTask task;
+        private final JobTask task;
         private Instant nextDue;
 
-        Job(String name, Schedule schedule, ScheduledTask task, Instant since) {
+        Job(String name, Schedule schedule, JobTask task, Instant since) {
             this.name = name;
             this.schedule = schedule;
             this.times = DueTimes.of(schedule);
@@ -46,7 +54,7 @@ final class Jobs {
         this.threads = threads;
     }
 
-    Registration register(String name, Schedule schedule, ScheduledTask task) {
+    Registration register(String name, Schedule schedule, JobTask task) {
         Instant since = Optional.ofNullable(lastRuns.get(name))
                 .filter(run -> run.schedule().equals(schedule.toString()))
                 .map(ScheduleStatus::due)
@@ -65,6 +73,11 @@ final class Jobs {
     /** Starts the jobs that became due while there was no quorum. */
     void startMissed() {
         registered.values().forEach(this::startIfDue);
+    }
+
+    void loseLeases() {
+        lost.addAll(running.keySet());
+        running.values().forEach(Thread::interrupt);
     }
 
     List<ScheduleStatus> status() {
@@ -99,9 +112,14 @@ final class Jobs {
 
     private void start(Job job, Instant due, Instant began) {
         record(job, due, began, RunState.RUNNING, Optional.empty());
+        var run = new Run(due, node.nextToken());
         Thread thread = threads.start(job.name, () -> {
-            Optional<String> failure = run(job, due);
+            Optional<String> thrown = run(job, run);
             node.change(() -> {
+                Optional<String> failure = lost.remove(job.name)
+                        ? Optional.of("it lost its lease and was interrupted"
+                                + thrown.map(text -> ": " + text).orElse(""))
+                        : thrown;
                 record(job, due, began, failure.isEmpty() ? RunState.DONE : RunState.FAILED, failure);
                 running.remove(job.name);
                 Optional.ofNullable(registered.get(job.name)).ifPresent(this::startIfDue);
@@ -112,9 +130,9 @@ final class Jobs {
     }
 
     /** Returns the failure, if there is one. */
-    private Optional<String> run(Job job, Instant due) {
+    private Optional<String> run(Job job, JobRun run) {
         try {
-            job.task.run(due);
+            job.task.run(run);
             return Optional.empty();
         } catch (Throwable e) {
             node.failed("the scheduled task " + job.name, e);

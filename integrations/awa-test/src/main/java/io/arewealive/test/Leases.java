@@ -1,8 +1,10 @@
 package io.arewealive.test;
 
+import io.arewealive.kv.KvKeys;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -36,9 +38,16 @@ final class Leases {
         }
     }
 
-    /** Gives each lease its full time again, as a cluster does after a period without a quorum. */
-    void renewAll() {
-        active.keySet().forEach(this::renew);
+    /** After a period without a quorum, ends the locks whose time is over, and gives each other lease its full time again. */
+    void resume() {
+        for (Lease lease : List.copyOf(active.values())) {
+            ManualClock.Timer timer = timers.get(lease.number());
+            if (!KvKeys.isOwnAuthor(lease.owner())) {
+                renew(lease.number());
+            } else if (timer != null && !timer.time().isAfter(node.clock.instant())) {
+                expire(lease);
+            }
+        }
     }
 
     void end(long number) {
@@ -61,7 +70,7 @@ final class Leases {
         }
     }
 
-    private void cancelTimer(long number) {
+    void cancelTimer(long number) {
         ManualClock.Timer timer = timers.remove(number);
         if (timer != null) {
             node.clock.cancel(timer);

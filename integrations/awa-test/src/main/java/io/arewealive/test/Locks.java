@@ -16,6 +16,8 @@ final class Locks {
     private final NodeContext node;
     private final Leases leases;
     private final Map<String, Object> holders = new HashMap<>();
+    /** The threads of the tasks whose locks are being renewed, by the fencing token. */
+    private final Map<Long, Thread> tasks = new HashMap<>();
 
     Locks(NodeContext node, Leases leases) {
         this.node = node;
@@ -33,6 +35,31 @@ final class Locks {
         var lock = new HeldLock(name, timeToLive);
         holders.put(name, lock);
         return new LockAttempt.Acquired(lock);
+    }
+
+    /** Acquires a lock for a task on the calling thread. It does not expire before {@link #interruptTasks}. */
+    LockAttempt attemptForTask(String name, Duration atMost) {
+        LockAttempt attempt = attempt(name, atMost);
+        attempt.acquired().ifPresent(lock -> {
+            leases.cancelTimer(lock.token());
+            tasks.put(lock.token(), Thread.currentThread());
+        });
+        return attempt;
+    }
+
+    /** Returns whether the task on the calling thread has lost its lock, and clears its interruption if so. */
+    boolean endTask(ClusterLock lock) {
+        boolean wasLost = tasks.remove(lock.token()) == null;
+        if (wasLost) {
+            boolean unused = Thread.interrupted();
+        }
+        return wasLost;
+    }
+
+    void interruptTasks() {
+        tasks.keySet().forEach(leases::renew);
+        tasks.values().forEach(Thread::interrupt);
+        tasks.clear();
     }
 
     Registration holdElsewhere(String name) {

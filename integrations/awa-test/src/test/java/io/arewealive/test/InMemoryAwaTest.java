@@ -167,11 +167,10 @@ class InMemoryAwaTest {
         lock.close();
         awa.advanceClock(ofSeconds(8_000));
         awa.regainQuorum();
-        assertFalse(isFree("migration"));
+        assertTrue(isFree("migration"));
         awa.advanceClock(ofSeconds(10));
 
         assertEquals(List.of("8000 due 7200", "8010 LEASE_EXPIRED"), log);
-        assertTrue(isFree("migration"));
     }
 
     @Test
