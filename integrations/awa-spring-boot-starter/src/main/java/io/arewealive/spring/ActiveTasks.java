@@ -1,6 +1,8 @@
 package io.arewealive.spring;
 
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobRun;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
 import io.arewealive.part.Registration;
@@ -13,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -80,7 +83,7 @@ final class ActiveTasks {
     }
 
     private void schedule(TaskMethod<ClusterScheduled> task) {
-        task.requireOptionalParameter(Instant.class);
+        task.requireOptionalParameter(Instant.class, JobRun.class);
         String name = resolve(task.annotation().name());
         String cron = resolve(task.annotation().cron());
         if (cron.equals(Scheduled.CRON_DISABLED)) {
@@ -92,8 +95,12 @@ final class ActiveTasks {
         }
         Schedule schedule =
                 Schedule.cron(cron, ZoneId.of(resolve(task.annotation().zone())));
-        jobs.put(name, failover.schedule(name, schedule, due -> {
-            if (!calls.run(() -> task.invoke(due))) {
+        String lease = resolve(task.annotation().lease());
+        JobOptions options = lease.isEmpty()
+                ? JobOptions.DEFAULT
+                : JobOptions.DEFAULT.withLease(DurationStyle.detectAndParse(lease));
+        jobs.put(name, failover.schedule(name, schedule, options, run -> {
+            if (!calls.run(() -> task.invoke(task.takes(JobRun.class) ? run : run.due()))) {
                 throw new InterruptedException("the application stopped before the run began");
             }
         }));

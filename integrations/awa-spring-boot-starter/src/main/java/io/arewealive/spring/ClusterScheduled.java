@@ -7,10 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a bean's method once for each due time, on one of the instances that are ready. A shutdown interrupts a run in progress.
+ * Runs a bean's method once for each due time, on one of the instances that are ready. A shutdown or the loss of its lease
+ * interrupts a run in progress.
  *
  * <p>The method returns {@code void}, and is not private, static or final. It may have an {@link java.time.Instant} parameter for the due
- * time. All attributes may contain placeholders.
+ * time, or a {@link io.arewealive.failover.JobRun}, which also has the fencing token. All attributes may contain placeholders.
  *
  * @see io.arewealive.failover.Failover#schedule
  */
@@ -27,4 +28,11 @@ public @interface ClusterScheduled {
 
     /** The time zone of the expression. The default does not depend on the host, so that all instances have the same due times. */
     String zone() default "UTC";
+
+    /**
+     * The lease of a run, such as {@code 20s} or {@code PT2M}. By default the interval of the job, between 3 and 30 s.
+     *
+     * @see io.arewealive.failover.JobOptions#withLease
+     */
+    String lease() default "";
 }

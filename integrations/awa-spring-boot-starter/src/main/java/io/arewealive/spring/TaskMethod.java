@@ -7,6 +7,8 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -51,11 +53,18 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Method method, A 
         }
     }
 
-    void requireOptionalParameter(Class<?> type) {
-        if (method.getParameterCount() > 0
-                && !List.of(method.getParameterTypes()).equals(List.of(type))) {
-            throw invalid(method, annotation, "must have no parameter, or one of type " + type.getName());
+    void requireOptionalParameter(Class<?>... types) {
+        if (method.getParameterCount() > 0 && Stream.of(types).noneMatch(this::takes)) {
+            throw invalid(
+                    method,
+                    annotation,
+                    "must have no parameter, or one of type "
+                            + Stream.of(types).map(Class::getName).collect(Collectors.joining(" or ")));
         }
+    }
+
+    boolean takes(Class<?> type) {
+        return List.of(method.getParameterTypes()).equals(List.of(type));
     }
 
     /** Calls the method through the proxy of the bean, so that annotations such as {@code @Transactional} apply. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.failover.JobRun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -133,6 +134,33 @@ class AnnotatedTasksIT {
         var hasRun = new AtomicBoolean();
         tasks.onLeader(() -> hasRun.set(true));
         return hasRun.get();
+    }
+
+    static class LeasedJob {
+        final List<Duration> leases = new CopyOnWriteArrayList<>();
+        private final Awa awa;
+
+        LeasedJob(Awa awa) {
+            this.awa = awa;
+        }
+
+        @ClusterScheduled(name = "leased", cron = "* * * * * *", lease = "${lease}")
+        void work(JobRun run) {
+            awa.keyValue().leases().stream()
+                    .filter(lease -> lease.lease() == run.token())
+                    .forEach(lease -> leases.add(lease.timeToLive()));
+        }
+    }
+
+    @Test
+    void jobHasItsConfiguredLeaseAndReadsItsToken() {
+        LeasedJob job = applications
+                .start(List.of(LeasedJob.class), "awa.first=true", "lease=1m")
+                .getBean(LeasedJob.class);
+
+        awaiting().until(() -> !job.leases.isEmpty());
+
+        assertEquals(Duration.ofSeconds(77), job.leases.get(0), "the lease, a sixth, a tenth and a second");
     }
 
     static class FinalMethod {
