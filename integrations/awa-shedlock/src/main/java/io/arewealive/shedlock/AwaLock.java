@@ -22,7 +22,10 @@ final class AwaLock extends AbstractSimpleLock {
     }
 
     static Duration leaseTime(LockConfiguration configuration) {
-        Duration atMost = configuration.getLockAtMostFor();
+        // The configuration counts from its creation, and may have been waiting since.
+        Duration full = configuration.getLockAtMostFor();
+        Duration elapsed = Duration.between(configuration.getLockAtMostUntil().minus(full), ClockProvider.now());
+        Duration atMost = full.minusSeconds(Math.max(0, elapsed.toSeconds()));
         return atMost.compareTo(KvWrite.SHORTEST_LEASE) < 0 ? KvWrite.SHORTEST_LEASE : atMost;
     }
 

@@ -113,6 +113,19 @@ class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
         lock.unlock();
     }
 
+    @Test
+    void countsTimeOfLockFromCreationOfItsConfiguration() {
+        var configuration = new LockConfiguration(
+                Instant.now().minus(Duration.ofHours(1)),
+                "late",
+                Duration.ofHours(1).plusSeconds(1),
+                Duration.ZERO);
+
+        getLockProvider().lock(configuration).orElseThrow();
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> isFree("late"));
+    }
+
     private Optional<SimpleLock> tryLock(String name) {
         return getLockProvider().lock(new LockConfiguration(Instant.now(), name, Duration.ofMinutes(5), Duration.ZERO));
     }
