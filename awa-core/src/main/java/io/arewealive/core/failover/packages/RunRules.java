@@ -130,7 +130,11 @@ final class RunRules {
     }
 
     private void watch(PackageStep step, Lease lease) {
-        if (!step.view().mayRunHere() && step.view().own().isPresent()) { // the stop supervisor has stopped it
+        // The stop supervisor may have acted, with or without success, although the lease has survived.
+        if (step.view()
+                .own()
+                .filter(own -> own.state() != Presence.State.STARTED)
+                .isPresent()) {
             candidacy.resign(step, SHORT_DELAY);
             stop(step, Optional.empty());
             return;
@@ -201,7 +205,7 @@ final class RunRules {
         stopProblem = result.problem();
         if (!result.isOk()) {
             step.decide(new PackageDecision.Warn(result.message()));
-            reports.addIfChanged(step, run, PackageState.BLOCKED, failure.or(result::problem));
+            reports.addIfChanged(step, run, PackageState.BLOCKED, stopProblem);
             return;
         }
         phase = Phase.IDLE;

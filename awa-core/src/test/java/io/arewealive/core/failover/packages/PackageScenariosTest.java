@@ -236,6 +236,18 @@ class PackageScenariosTest {
         assertShown("running on n.");
     }
 
+    @Test
+    void failedStopOfTheSupervisorIsRepeatedAlthoughTheLeaseHasSurvived() {
+        begin(Fence.NONE, "stop");
+        String failure = cluster.view().presence(holder.id).orElseThrow().run().failureDigest();
+
+        cluster.hosts.get(1).server.orElseThrow().receive(failure);
+        cluster.run(20);
+
+        assertShown("running on n.");
+        assertLinesMatch(List.of("db is blocked on n1: .*"), alerts());
+    }
+
     private void set(String key, String value) {
         cluster.apply("test", new Command.Write(new KvWrite.Set(key, KvValue.of(value), 0)));
     }

@@ -17,13 +17,14 @@ final class SimChecks {
     /** A run of the program on a host, and what may excuse a second one. */
     private static final class ProgramRun {
         private long sinceNanos;
+        private long incarnation;
         private boolean isByHand;
         private boolean isFrozen;
         private boolean isStopPrevented;
     }
 
-    /** A start beside the program on another host, whose server then had this incarnation. */
-    private record Overlap(long nanos, SimHost other, long incarnation, ProgramRun run) {}
+    /** A start beside the program on another host. */
+    private record Overlap(long nanos, SimHost other, ProgramRun run) {}
 
     /** The calls of fence, as "CALLER fences TARGET". */
     final List<String> fences = new ArrayList<>();
@@ -55,6 +56,7 @@ final class SimChecks {
     private ProgramRun begin(SimHost host) {
         var run = new ProgramRun();
         run.sinceNanos = cluster.now;
+        run.incarnation = host.incarnation();
         runs.put(host, run);
         return run;
     }
@@ -77,7 +79,7 @@ final class SimChecks {
             require(
                     other != host && wasAway && (run.isByHand || isUnfenced),
                     "runs twice: " + host + " starts beside " + other);
-            overlaps.add(new Overlap(cluster.now, other, other.incarnation(), run));
+            overlaps.add(new Overlap(cluster.now, other, run));
         }
         begin(host).isFrozen = announced.isFrozen();
     }
@@ -130,7 +132,7 @@ final class SimChecks {
     /** The server of the other host must have survived to tell of it. */
     private void checkAlert(Overlap overlap) {
         boolean isKnown = !overlap.run().isByHand
-                && overlap.other().incarnation() == overlap.incarnation()
+                && overlap.other().incarnation() == overlap.run().incarnation
                 && cluster.now - overlap.nanos() > LAG
                 && overlap.other().isInContactSince(cluster.now - LAG);
         require(
