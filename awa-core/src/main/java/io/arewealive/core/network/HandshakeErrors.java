@@ -16,7 +16,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 final class HandshakeErrors {
 
     /** The peer uses TLS, but this node has no keys. */
-    static final String NO_KEYS = RefusalCause.NO_KEYS.describe("it speaks TLS, and this node has no keys (awa.security.keystore)");
+    static final String NO_KEYS =
+            RefusalCause.NO_KEYS.describe("it speaks TLS, and this node has no keys (awa.security.keystore)");
 
     /** The TLS alert with which a node without keys responds; see {@link InboundHandshake}. */
     private static final String NO_KEYS_ALERT = "handshake_failure";

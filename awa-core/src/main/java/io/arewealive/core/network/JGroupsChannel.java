@@ -265,7 +265,8 @@ public final class JGroupsChannel implements Channel {
             if (isOther(frame.clusterId())) {
                 refused(
                         frame.from() + " at " + from,
-                        RefusalCause.ANOTHER_CLUSTER.describe(frame.clusterId() + "; this node belongs to " + clusterId));
+                        RefusalCause.ANOTHER_CLUSTER.describe(
+                                frame.clusterId() + "; this node belongs to " + clusterId));
                 return;
             }
             if (frame.clusterId().equals(NO_CLUSTER)
@@ -327,7 +328,10 @@ public final class JGroupsChannel implements Channel {
                 return Optional.empty();
             }
             if (!about.equals(own)) {
-                refused(from, RefusalCause.ANOTHER_CLUSTER.describe("a status request for " + about + "; this node belongs to " + own));
+                refused(
+                        from,
+                        RefusalCause.ANOTHER_CLUSTER.describe(
+                                "a status request for " + about + "; this node belongs to " + own));
                 return Optional.empty();
             }
             return listener.encodedStatus();

@@ -391,7 +391,8 @@ final class TcpTransport extends TP
             String other = new String(header.clusterName(), StandardCharsets.US_ASCII).replaceAll("[^!-~]", "?");
             uplink.refused(
                     from.host(),
-                    RefusalCause.ANOTHER_NAME.describe("the cluster there is " + other + ", and awa.cluster=" + cluster_name + " here"));
+                    RefusalCause.ANOTHER_NAME.describe(
+                            "the cluster there is " + other + ", and awa.cluster=" + cluster_name + " here"));
         }
         return false;
     }
@@ -487,7 +488,8 @@ final class TcpTransport extends TP
     }
 
     private void watchKeyFile(ClusterKeys each, NodeServer made) {
-        var watch = new KeyFileWatch(nodeName, each, made, why -> uplink.refused("this node", RefusalCause.KEYS.describe(why)));
+        var watch = new KeyFileWatch(
+                nodeName, each, made, why -> uplink.refused("this node", RefusalCause.KEYS.describe(why)));
         Future<?> unused = getTimer()
                 .scheduleWithFixedDelay(
                         (RestingTimer.Steady) watch::check,

@@ -80,8 +80,7 @@ final class Controllers {
                 exec, new ProbeContext.AccessibleFiles(allowed.roots(), allowed.maxFileBytes()), resources.status());
         this.checks = closing.add(checks(allowed, probeTypes, probeContext, resources));
         var definitions = new ServiceDefinitions(threads, config, probeTypes, probeContext);
-        var scheduled =
-                new ScheduledChecks(checks, threads, config.identity().host());
+        var scheduled = new ScheduledChecks(checks, threads, config.identity().host());
         this.services = closing.add(
                 new ServiceMonitor(threads, definitions.of(config), List.of(definitions, scheduled), context));
         this.executor = closing.add(new ActionExecutor(threads, services::find, context));

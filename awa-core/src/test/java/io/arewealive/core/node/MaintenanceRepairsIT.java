@@ -38,7 +38,8 @@ class MaintenanceRepairsIT {
             awaiting()
                     .until(() -> Files.exists(file)
                             || a.status().sections().of(Section.CHECKS).stream()
-                                    .anyMatch(check -> check.problem().orElse("").contains("maintenance")));
+                                    .anyMatch(
+                                            check -> check.problem().orElse("").contains("maintenance")));
             assertFalse(Files.exists(file), "the scheduled check has repaired it");
 
             String run = a.checks().begin(checks, CheckTerms.ALL).id();
@@ -69,7 +70,8 @@ class MaintenanceRepairsIT {
             awaiting()
                     .until(() -> Files.exists(file)
                             || a.status().sections().of(Section.ACTIONS).stream()
-                                    .anyMatch(action -> action.problem().orElse("").contains("maintenance")));
+                                    .anyMatch(action ->
+                                            action.problem().orElse("").contains("maintenance")));
             assertFalse(Files.exists(file));
 
             end(a, Optional.empty());
@@ -79,7 +81,9 @@ class MaintenanceRepairsIT {
 
     private static void begin(TestCluster cluster, Optional<NodeId> node) {
         var maintenance = cluster.node("a").maintenance();
-        maintenance.begin(maintenance.newCommandId(), node, Duration.ofHours(1), "", TIMEOUT).orElseThrow();
+        maintenance
+                .begin(maintenance.newCommandId(), node, Duration.ofHours(1), "", TIMEOUT)
+                .orElseThrow();
         awaiting().until(() -> cluster.seen("a", "a").maintenance().isPresent());
     }
 

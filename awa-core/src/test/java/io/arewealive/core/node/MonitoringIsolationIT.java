@@ -133,7 +133,10 @@ class MonitoringIsolationIT {
     }
 
     private static void awaitState(Awa node, String name, StateCode code) {
-        awaiting().until(() -> ServicesIT.shown(node, name).filter(each -> each.code() == code).isPresent());
+        awaiting()
+                .until(() -> ServicesIT.shown(node, name)
+                        .filter(each -> each.code() == code)
+                        .isPresent());
     }
 
     private static void awaitProblem(Awa node, String text) {

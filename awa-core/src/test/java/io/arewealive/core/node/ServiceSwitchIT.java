@@ -201,7 +201,8 @@ class ServiceSwitchIT {
 
     private List<String> masters(String group) {
         return node.status().sections().of(Section.SERVICES).stream()
-                .filter(service -> service.cluster().equals(group) && service.role().equals("master"))
+                .filter(service ->
+                        service.cluster().equals(group) && service.role().equals("master"))
                 .map(ServiceStatus::name)
                 .toList();
     }

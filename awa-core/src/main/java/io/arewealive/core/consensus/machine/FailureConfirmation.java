@@ -156,7 +156,9 @@ final class FailureConfirmation {
         }
         boolean wasNeverOnline = context.state.nodeCondition(peer.id()).isEmpty();
         return losses.size() >= REQUIRED_OBSERVERS || wasNeverOnline
-                ? losses.stream().max(Comparator.comparing(loss -> OfflineReason.of(loss.reason()) == OfflineReason.PROCESS_ENDED))
+                ? losses.stream()
+                        .max(Comparator.comparing(
+                                loss -> OfflineReason.of(loss.reason()) == OfflineReason.PROCESS_ENDED))
                 : Optional.empty();
     }
 

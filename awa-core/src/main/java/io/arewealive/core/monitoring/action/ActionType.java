@@ -60,16 +60,15 @@ public enum ActionType {
 
     /** Returns what an operator can do about an action of this type that went wrong. */
     public String remedy(long id) {
-        String otherwise =
-                switch (this) {
-                    case PROMOTE -> "if you are sure that the service is not a master: awa action cancel " + id;
-                    case DEMOTE ->
-                        "if the service remains the master: awa action cancel " + id
-                                + "; if you are sure that it is no longer one: awa action forget " + id;
-                    default ->
-                        "to continue without it: awa action forget " + id
-                                + "; to remove the actions that wait for it, too: awa action cancel " + id;
-                };
+        String otherwise = switch (this) {
+            case PROMOTE -> "if you are sure that the service is not a master: awa action cancel " + id;
+            case DEMOTE ->
+                "if the service remains the master: awa action cancel " + id
+                        + "; if you are sure that it is no longer one: awa action forget " + id;
+            default ->
+                "to continue without it: awa action forget " + id
+                        + "; to remove the actions that wait for it, too: awa action cancel " + id;
+        };
         return "to run it again: awa action retry " + id + "; " + otherwise;
     }
 

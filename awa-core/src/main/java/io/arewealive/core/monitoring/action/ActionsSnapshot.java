@@ -169,7 +169,8 @@ public record ActionsSnapshot(
         long before = former.id();
         return Optional.of(
                 former.isStuck()
-                        ? "for action " + before + ", which went wrong; " + former.order().type().remedy(before)
+                        ? "for action " + before + ", which went wrong; "
+                                + former.order().type().remedy(before)
                         : "for action " + before);
     }
 
@@ -217,7 +218,8 @@ public record ActionsSnapshot(
     }
 
     private static String setting(ActionOrder order) {
-        return "awa." + order.level().word() + "." + order.name() + "." + order.type().word();
+        return "awa." + order.level().word() + "." + order.name() + "."
+                + order.type().word();
     }
 
     /**

@@ -50,7 +50,8 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
     /** Returns why the service with this key must not be promoted now; empty if it may. */
     public Optional<String> promoteRefusal(String key) {
         return roleChanges(key).stream()
-                .filter(action -> action.mayHavePromoted() && !action.order().key().equals(key))
+                .filter(action ->
+                        action.mayHavePromoted() && !action.order().key().equals(key))
                 .findFirst()
                 .map(open -> open.order().name() + " may be the master: " + describe(open))
                 .or(() -> otherMasters(key).stream()

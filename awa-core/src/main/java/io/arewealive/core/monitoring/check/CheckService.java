@@ -102,7 +102,8 @@ public final class CheckService implements AutoCloseable {
 
     private static boolean isInMaintenance(ClusterStatus status) {
         return status.nodes().stream()
-                .anyMatch(node -> node.id().equals(status.viewerId()) && node.maintenance().isPresent());
+                .anyMatch(node -> node.id().equals(status.viewerId())
+                        && node.maintenance().isPresent());
     }
 
     /** Adds results of a node to a run. */
@@ -179,7 +180,10 @@ public final class CheckService implements AutoCloseable {
         }
         context.records().snapshot().all(CheckBatch.RECORDS).forEach((id, batch) -> {
             if (!receiver.hasReceived(id)) {
-                threads.reportingFailures("the start of check run " + id, () -> batch.record().ifPresent(receiver::runStored)).run();
+                threads.reportingFailures(
+                                "the start of check run " + id,
+                                () -> batch.record().ifPresent(receiver::runStored))
+                        .run();
             }
         });
     }

@@ -119,7 +119,9 @@ public final class ActionExecutor implements AutoCloseable {
         attempts.keySet().removeIf(id -> !isMine(actions.actions().get(id), self));
         for (Action next : actions.next(self)) {
             if (!next.is(ActionState.RUNNING)) {
-                isolated(next, () -> write(records, next, next.isStuck() ? List.of(ActionEvents.failed(next)) : List.of()));
+                isolated(
+                        next,
+                        () -> write(records, next, next.isStuck() ? List.of(ActionEvents.failed(next)) : List.of()));
             } else if (attempts.size() < MAX_RUNNING) {
                 isolated(next, () -> claim(all, actions, next));
             }
@@ -146,7 +148,8 @@ public final class ActionExecutor implements AutoCloseable {
         writes.add(ActionRecords.ACTIONS.writeAt(all.revision(ActionRecords.ACTIONS, name), name, started));
         if (started.order().type().role().isPresent()) {
             writes.add(unchanged(all, ActionRecords.LAST_ID, ""));
-            for (Action other : actions.masterRules().roleChanges(started.order().key())) {
+            for (Action other :
+                    actions.masterRules().roleChanges(started.order().key())) {
                 if (other.id() != started.id()) {
                     writes.add(unchanged(all, ActionRecords.ACTIONS, ActionRecords.name(other.id())));
                 }

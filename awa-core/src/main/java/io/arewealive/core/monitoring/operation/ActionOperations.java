@@ -58,10 +58,12 @@ public record ActionOperations(OperationContext context) {
                 throw new RejectedException(queued.size() + " actions are in the queue, and the maximum is "
                         + MAX_ACTIONS + "; see awa action list and awa action clear");
             }
-            MasterRules rules = RegistrySnapshot.of(records).actionsSnapshot(status, now).masterRules();
+            MasterRules rules =
+                    RegistrySnapshot.of(records).actionsSnapshot(status, now).masterRules();
             requests.stream() // the write of the last id fails if another switch is added meanwhile
                     .map(ActionRequest::order)
-                    .filter(order -> order.type() == ActionType.PROMOTE && order.counterpart().isPresent())
+                    .filter(order -> order.type() == ActionType.PROMOTE
+                            && order.counterpart().isPresent())
                     .forEach(order -> rejectIf(rules.switchRefusal(order.key())));
             long lastId = lastId(records);
             List<Action> added = new ArrayList<>();

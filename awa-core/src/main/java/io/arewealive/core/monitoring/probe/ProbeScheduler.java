@@ -100,7 +100,8 @@ final class ProbeScheduler implements AutoCloseable {
                 isRunning = true;
             }
             ServiceDefinition definition = schedule.service.definition();
-            finding = ProbeCalls.run(definition.probe(), wall.get(), definition.service().timeout());
+            finding = ProbeCalls.run(
+                    definition.probe(), wall.get(), definition.service().timeout());
             synchronized (this) {
                 isRunning = false;
                 boolean unused = Thread.interrupted(); // the interrupt was meant for this run

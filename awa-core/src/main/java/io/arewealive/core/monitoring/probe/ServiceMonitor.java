@@ -211,7 +211,8 @@ public final class ServiceMonitor implements AutoCloseable {
         // Read before the definitions, so that results of an older definition never overwrite a newer record.
         RecordSnapshot all = context.records().snapshot();
         RegistrySnapshot records = RegistrySnapshot.of(all);
-        sources.forEach((name, source) -> isolated("the reading of definitions to monitor", () -> follow(name, source.definitions(all))));
+        sources.forEach((name, source) ->
+                isolated("the reading of definitions to monitor", () -> follow(name, source.definitions(all))));
         definitionsBySource.keySet().stream()
                 .filter(name -> !sources.containsKey(name))
                 .toList()

@@ -30,11 +30,13 @@ record UnreadableRecords(List<Problem> problems) {
     }
 
     private static <T> void collect(RecordSnapshot records, RecordType<T> type, List<Problem> found) {
-        records.all(type).forEach((name, stored) -> stored.problem().ifPresent(why -> found.add(new Problem(
-                Severity.WARNING,
-                "services",
-                "a record is ignored: " + why,
-                "upgrade this node if a newer version wrote it; otherwise remove it: awa kv unset --force "
-                        + type.key(name)))));
+        records.all(type)
+                .forEach((name, stored) -> stored.problem()
+                        .ifPresent(why -> found.add(new Problem(
+                                Severity.WARNING,
+                                "services",
+                                "a record is ignored: " + why,
+                                "upgrade this node if a newer version wrote it; otherwise remove it: awa kv unset --force "
+                                        + type.key(name)))));
     }
 }

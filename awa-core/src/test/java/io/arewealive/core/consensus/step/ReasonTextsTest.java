@@ -18,7 +18,12 @@ class ReasonTextsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"KEYS, keys: x", "NO_KEYS, no keys: x", "ANOTHER_NAME, another name: x", "ANOTHER_CLUSTER, another cluster: x"})
+    @CsvSource({
+        "KEYS, keys: x",
+        "NO_KEYS, no keys: x",
+        "ANOTHER_NAME, another name: x",
+        "ANOTHER_CLUSTER, another cluster: x"
+    })
     void refusalCausesKeepTheirPrefixes(RefusalCause cause, String text) {
         assertEquals(text, cause.describe("x"));
         assertEquals(cause, RefusalCause.of(text));
