@@ -3,7 +3,8 @@ package io.arewealive.failover;
 import java.time.Duration;
 
 /**
- * Callbacks that run when this node gains or loses a leadership. Calls do not overlap, and each runs on a thread of its own.
+ * Callbacks that run when this node gains or loses a leadership. Each call runs on a thread of its own. Calls overlap only if one
+ * exceeds its {@link #timeout} and ignores its interruption.
  *
  * <pre>{@code
  * awa.failover().addDriver("proxy", "master", new Driver() {
@@ -28,11 +29,12 @@ public interface Driver {
     void start(Takeover takeover) throws Exception;
 
     /**
-     * Called when this node has lost the leadership, and when the driver is added while this node is not the leader.
+     * Called when this node has lost the leadership, and when the driver is added while this node is not the leader. It follows every
+     * {@link #start} that began, also one that failed or was interrupted.
      *
      * <p>After a handover, no other node becomes the leader before this call has returned or {@link #timeout} has passed. After a loss,
      * only a tenth of {@code awa.lease} remains. If the call throws, it is retried after a pause until it succeeds or this node becomes the
-     * leader again.
+     * leader again; the next leader does not wait for that.
      *
      * @param takeover the leadership that this node held; its token is 0 if this node has not been the leader since the driver was added
      * @throws Exception if the call failed; the status shows the message

@@ -58,7 +58,8 @@ public interface Failover {
     /**
      * Runs a job once per due time on one of the nodes that registered it.
      *
-     * <p>A due time is never run twice. If the node ends during a run, the outcome of that run remains unknown. A run holds a
+     * <p>A due time is not run twice, unless the cluster loses its data.
+     * If the node ends during a run, the outcome of that run remains unknown. A run holds a
      * {@linkplain JobOptions#withLease lease}, which its node renews, and the next run waits until it has ended or its lease has expired. A
      * run that loses its lease is interrupted and counts as failed. It overlaps with the next one if it does not end in time, or if its
      * process was suspended meanwhile; only {@linkplain JobRun#token its fencing token} tells them apart then. Nodes of versions without

@@ -6,10 +6,11 @@ import java.util.OptionalLong;
 /**
  * This node's candidacy for a leadership, which at most one node of the cluster holds. Thread-safe.
  *
- * <p>Two nodes never consider themselves the leader at the same time, whatever happens to processes, clocks and the network:
+ * <p>Two nodes never consider themselves the leader at the same time, unless an operator revokes the lease or a clock stands still:
  * {@link #isLeader} measures the lease on this node's own clock, from the moment its renewal was requested, and returns false before
  * another node can acquire the leadership. However, a process that is suspended just before an action may still execute that action when it
  * resumes. Where this would do harm, pass the {@link #token} to the resource and let it reject tokens lower than the highest it has seen.
+ * The page "Guarantees" of the manual lists all exceptions.
  */
 public interface Leadership extends AutoCloseable {
 

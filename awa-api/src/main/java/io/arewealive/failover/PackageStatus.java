@@ -42,7 +42,7 @@ public record PackageStatus(
         STARTING,
         /** Runs. */
         RUNNING,
-        /** Runs, but its control script reports that parts of it do not. */
+        /** Runs, but its control script reports that parts of it do not, or it may also run on another node. */
         DEGRADED,
         /** Is being stopped on purpose. */
         HALTING,
@@ -52,7 +52,7 @@ public record PackageStatus(
         FAILING,
         /** Has failed and is stopped; another node is to take over. */
         FAILED,
-        /** Cannot be stopped; no other node takes over until an operator has intervened. */
+        /** May still run on its node; no other one starts it before a stop or a fence has succeeded, or an operator forces that. */
         BLOCKED;
 
         /** Returns whether a package in this state runs, at least in part. */

@@ -10,6 +10,9 @@ import java.util.Map;
  * Defines and operates failover packages, which run on one node at a time and move to another when necessary. Their state is in {@code
  * status().sections().of(Section.PACKAGES)}. Thread-safe.
  *
+ * <p>Without a fence, a package can run twice if its host freezes, or if its stop fails while its node is cut off. The page "Guarantees" of
+ * the manual lists all such cases.
+ *
  * <p>The methods return when the request is recorded in the cluster. Starting, stopping and moving take longer; the status shows the progress.
  * A request that is not possible is refused with {@link io.arewealive.command.Refusal#INVALID}; the message states the reason and what to do.
  */
