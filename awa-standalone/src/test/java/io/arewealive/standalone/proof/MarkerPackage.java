@@ -29,7 +29,9 @@ record MarkerPackage(Path home, String name) {
               [ ! -e $d/stop-fails ] || exit 1
               if mv $d/next-stop-waits $d/stop-waits 2>/dev/null; then while [ -e $d/stop-waits ]; do sleep 0.05; done; fi
               rm -f $d/on.$AWA_NODE; say stopped $AWA_NODE ;;
-             status) test -e $d/on.$AWA_NODE ;;
+             status)
+              [ ! -e $d/needs-files ] || [ -e $d/../files/on.$AWA_NODE ] || exit 4
+              test -e $d/on.$AWA_NODE ;;
              fence)
               say fence $AWA_BEFORE by $AWA_NODE
               [ ! -e $d/fence-fails ] || exit 1

@@ -183,6 +183,7 @@ class SecondFaultIT {
     @Test
     void supervisorStopsInOrderAndRestartedServerWaitsForIt() throws Exception {
         MarkerPackage files = running("files", "before=database", "together=database", "stop_timeout=100");
+        new MarkerPackage(home, "database").set("needs-files"); // its status fails on the standbys
         MarkerPackage database = running("database", "stop_timeout=100");
         database.set("next-stop-waits");
 
@@ -196,6 +197,7 @@ class SecondFaultIT {
         await().atMost(Box.LONGEST).until(() -> database.calls("start .*").size() == 2);
         assertEquals(List.of("stopped db-3"), files.calls("stopped .*|twice|fence .*"));
         assertEquals(List.of("stopped db-3"), database.calls("stopped .*|twice|fence .*"));
+        assertEquals(0, events("(warning|critical).* (files|database) "));
     }
 
     @Test

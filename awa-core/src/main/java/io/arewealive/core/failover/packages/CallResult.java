@@ -17,6 +17,8 @@ record CallResult(Kind kind, String message) {
         OK,
         /** A check has found a fault for which the package is not stopped, or the status command of a probe cannot be run. */
         IMPAIRED,
+        /** The status command of a probe has said neither that the package runs nor that it is stopped. */
+        INCONCLUSIVE,
         FAILED
     }
 

@@ -22,9 +22,11 @@ record ControlCalls(PackageControl control, NodeExec exec, String node) {
         }
         String message =
                 "its status command " + (status.isDone() ? "reports that it runs" : ExitDescriptions.describe(status));
-        return status.outcome() == ExecutionOutcome.NOT_BEGUN || NO_PROGRAM.contains(code)
-                ? CallResult.impaired(message)
-                : CallResult.failed(message);
+        if (status.outcome() == ExecutionOutcome.NOT_BEGUN || NO_PROGRAM.contains(code)) {
+            return CallResult.impaired(message);
+        }
+        boolean isInconclusive = status.outcome() == ExecutionOutcome.FAILED && code != ControlScript.DEGRADED;
+        return isInconclusive ? new CallResult(CallResult.Kind.INCONCLUSIVE, message) : CallResult.failed(message);
     }
 
     CallResult stop(PackageDecision.StopStray stop) throws InterruptedException {

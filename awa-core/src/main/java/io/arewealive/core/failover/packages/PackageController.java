@@ -11,7 +11,6 @@ import io.arewealive.core.process.guard.GuardEndpoint;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
@@ -177,17 +177,12 @@ public final class PackageController implements AutoCloseable {
                 (name, definition) -> controls.find(name, definition).ifPresent(control -> usable.put(name, control)));
     }
 
-    @FunctionalInterface
-    private interface Action {
-        void run(String name, PackageExecutor executor) throws IOException;
-    }
-
     /** Runs an action for each package. A failure affects only its package. */
-    private void forEach(Action action) {
+    private void forEach(BiConsumer<String, PackageExecutor> action) {
         new TreeMap<>(executors).forEach((name, executor) -> {
             try {
-                action.run(name, executor);
-            } catch (IOException | RuntimeException e) {
+                action.accept(name, executor);
+            } catch (RuntimeException e) {
                 threads.failed("package " + name, e);
             }
         });
@@ -230,7 +225,10 @@ public final class PackageController implements AutoCloseable {
         thread.interrupt();
         Threads.join(thread, CLOSE_TIMEOUT);
         handover.await(running.keySet());
-        supervisor.close();
-        frozenSupervisor.close();
+        PackagesSnapshot last = snapshot();
+        boolean isRecorded =
+                last.definitions().keySet().stream().map(last::view).noneMatch(PackageView::mayRunHere);
+        supervisor.close(isRecorded);
+        frozenSupervisor.close(isRecorded);
     }
 }

@@ -61,7 +61,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     }
 
     /** Tells the stop supervisor how to stop the current run, if that has changed. */
-    void updateStop(StopSupervisor.Order order) throws IOException {
+    void updateStop(StopSupervisor.Order order) {
         if (run().isPresent()) {
             run.orElseThrow().update(control.orElseThrow(), order);
         }

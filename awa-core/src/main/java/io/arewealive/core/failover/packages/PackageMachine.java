@@ -87,7 +87,9 @@ final class PackageMachine {
         Optional<Proposal> next =
                 own.or(() -> view.status().quorum() && view.isDefined() ? takeover.propose(step) : Optional.empty());
         next.ifPresentOrElse(proposal -> write(step, proposal), () -> refusal = Optional.empty());
-        isSettled = !hasRun() && own.isEmpty();
+        isSettled = !hasRun()
+                && own.isEmpty()
+                && (writing.isEmpty() || !view.status().quorum());
         isWaiting =
                 next.isPresent() || (local.lease().isPresent() && !(runs.hasStarted() && step.isStoppedElsewhere()));
         return step.decisions();

@@ -89,13 +89,13 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                                 || PackageRecords.desiredState(each, records).run())
                         .findFirst()
                         .orElse(name);
-        if (!leading.equals(name)) {
+        var view = new PackageView(name, records, status, now);
+        if (!leading.equals(name) && !(request.force() && view.obstacle().isPresent())) {
             throw new RejectedException(name + " must run on the same node as " + leading
                     + "; move that package instead: awa package move " + leading + " "
                     + request.node().orElseThrow());
         }
         DesiredPackageState moved = desired.movedTo(requireNode(request));
-        var view = new PackageView(name, records, status, now);
         Optional<HeldLease> absentHolder =
                 view.held().filter(held -> !isOnline(view, held.holder().node()));
         if (!request.force()) {
@@ -122,7 +122,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
         for (Presence each : cleared) {
             change = change.and(new PackageWrites(view).presence(each.declaredStopped(isOnline(view, each.node()))));
         }
-        return change.and(write(name, moved));
+        return leading.equals(name) ? change.and(write(name, moved)) : change; // it follows its group
     }
 
     private static boolean isOnline(PackageView view, NodeId node) {

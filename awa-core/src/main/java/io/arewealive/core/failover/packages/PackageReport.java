@@ -47,6 +47,21 @@ public record PackageReport(
         return state != PackageState.WAITING && state != PackageState.HALTED && state != PackageState.FAILED;
     }
 
+    /** Returns a copy for a package that was not stopped, as far as known. */
+    PackageReport blocked(Instant now, String why) {
+        return new PackageReport(
+                PackageState.BLOCKED,
+                node,
+                token,
+                now,
+                this.why,
+                Optional.of(why),
+                before,
+                isMissed,
+                stopFailureDigest,
+                stoppedDigest);
+    }
+
     /** Returns a copy for a package that was found to be stopped. */
     PackageReport over(Instant now) {
         return new PackageReport(

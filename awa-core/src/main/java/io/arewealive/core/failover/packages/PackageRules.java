@@ -4,6 +4,7 @@ import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.maintenance.MaintenanceWindow;
+import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -209,10 +210,36 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
                 .anyMatch(each -> packages.holder(each).isPresent());
     }
 
-    /** Returns whether a package that must stop before this one may run on this node. */
+    /** Returns whether a package that must stop before this one may run on this node, or has not been probed here yet. */
     boolean mayFollowerRunHere(String name) {
         return relations.allFollowers(name).stream()
-                .anyMatch(each -> packages.view(each).mayRunHere());
+                .map(packages::view)
+                .anyMatch(view -> view.mayRunHere()
+                        || (view.definition().scripted()
+                                && view.round() != PackageView.NO_ROUND
+                                && !packages.hasReported(view, packages.status().viewerId())));
+    }
+
+    /** Returns the packages that this one needs on its own node and that do not run here, such as the file system of a database. */
+    List<PackageView> missingBase(String name) {
+        return relations.group(name).stream()
+                .filter(each ->
+                        plan(each).scripted() && relations.allFollowers(each).contains(name))
+                .filter(each -> !isHere(each) || !runs(each))
+                .map(packages::view)
+                .toList();
+    }
+
+    /** Returns how long the order of packages may delay the stop supervisor of a node, which reports when all of them are stopped. */
+    Duration longestStopDelay(NodeId node) {
+        return packages.definitions().keySet().stream()
+                .filter(each -> packages.view(each)
+                        .presence(node)
+                        .filter(Presence::mayRun)
+                        .isPresent())
+                .map(relations::stopDelay)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
     }
 
     /**

@@ -38,8 +38,8 @@ final class PackageRun {
     private volatile boolean hasEnded;
     private volatile OptionalLong stoppedNanos = OptionalLong.empty();
 
-    /** Whether the stop supervisor must know this run. Guarded by this. */
-    private boolean isRegistered;
+    /** The stop supervisor with which this run is registered. Guarded by this. */
+    private Optional<StopSupervisor> registry = Optional.empty();
 
     /** Present from the moment at which anything may have been started. */
     private Optional<HeldAddresses> addresses = Optional.empty();
@@ -80,7 +80,7 @@ final class PackageRun {
                 context.node().nanos(),
                 this::untilOthers);
         synchronized (this) {
-            isRegistered = true;
+            registry = Optional.of(supervisor);
             registerWith(supervisor);
         }
         if (isStopping) {
@@ -102,7 +102,9 @@ final class PackageRun {
         Duration left = candidacy.left();
         return left.isZero()
                 ? left
-                : Collections.min(List.of(left, MAX_ADDRESS_TIME)).plus(definition.stopAllowance());
+                : Collections.min(List.of(left, MAX_ADDRESS_TIME))
+                        .plus(definition.stopAllowance())
+                        .plus(order.limit());
     }
 
     CallResult check() throws InterruptedException {
@@ -175,7 +177,7 @@ final class PackageRun {
     private CallResult end() {
         OptionalLong unused = stoppedNanos(); // read before the supervisor deletes it
         synchronized (this) {
-            isRegistered = false;
+            registry = Optional.empty();
         }
         supervisors.remove(this);
         hasEnded = true;
@@ -184,18 +186,30 @@ final class PackageRun {
 
     /** Passes the stop command to a stop supervisor, also to one that replaces another. */
     synchronized void registerWith(StopSupervisor supervisor) throws IOException {
-        if (isRegistered) {
+        if (registry.isPresent()) {
+            registry = Optional.of(supervisor);
             supervisor.register(token.number(), definition.stop(), failureSecret, control.stopLine(token));
             supervisor.setOrder(token.number(), order);
         }
     }
 
-    /** Applies a change of the control script, or of the runs that stop before this one. */
-    void update(PackageControl newControl, StopSupervisor.Order newOrder) throws IOException {
-        if (!newControl.equals(control) || (!isStopping && !newOrder.equals(order))) {
+    /** Applies a change of the control script, or of the runs that stop before this one. Does not wait for the stop supervisor. */
+    void update(PackageControl newControl, StopSupervisor.Order newOrder) {
+        if (newControl.equals(control) && (isStopping || newOrder.equals(order))) {
+            return;
+        }
+        synchronized (this) {
             control = newControl;
             order = newOrder;
-            registerWith(supervisors.last());
+            try {
+                if (registry.isPresent()) {
+                    registry.get()
+                            .replaceStop(token.number(), definition.stop(), failureSecret, control.stopLine(token));
+                    registry.get().setOrder(token.number(), order);
+                }
+            } catch (IOException e) {
+                // the shell has ended, and the next one gets the new values
+            }
         }
     }
 

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.packages;
 
-import io.arewealive.core.failover.packages.Presence.State;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeStatus;
@@ -83,14 +82,8 @@ record PackageStep(
         return placement.packages().incarnationOf(node) != 0 && !view.isLost(node);
     }
 
-    /** Returns whether the current process of a node has reported in this round, or need not. */
     boolean hasReported(NodeId node) {
-        return view.presence(node)
-                .filter(each -> each.state() == State.OVERRULED
-                        || (each.round() == view.round()
-                                && each.host().incarnation()
-                                        == placement.packages().incarnationOf(node)))
-                .isPresent();
+        return placement.packages().hasReported(view, node);
     }
 
     /** Returns the other nodes whose probes are missing. Addresses are not probed: they expire by themselves. */

@@ -62,6 +62,17 @@ record PackageWrites(PackageView view) {
                 });
     }
 
+    /** Marks the report of a node of an earlier version as blocked. That node can end this state itself, but not a stored presence. */
+    Optional<Change> blockedReport(String why) {
+        return view.report()
+                .flatMap(last -> PackageEvents.of(
+                        view.name(),
+                        last.blocked(view.now(), why),
+                        view.report(),
+                        view.desired().run()))
+                .map(events -> new Change(List.of(put(events.report())), events.notices()));
+    }
+
     KvWrite put(PackageReport report) {
         return PackageRecords.REPORTS.writeAt(
                 view.records().revision(PackageRecords.REPORTS, view.name()), view.name(), report);

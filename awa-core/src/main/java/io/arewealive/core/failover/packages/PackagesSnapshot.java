@@ -89,6 +89,20 @@ record PackagesSnapshot(
         return reporters.getOrDefault(node, 0L);
     }
 
+    /** Returns whether the current process of a node has reported in the current round, or need not. */
+    boolean hasReported(PackageView view, NodeId node) {
+        long known = incarnationOf(node);
+        // In a large cluster, the record of a restarted node can arrive long before its facts.
+        boolean isDistant = view.row(node).flatMap(NodeStatus::reportedBy).isPresent();
+        return view.presence(node)
+                .filter(each -> each.state() == Presence.State.OVERRULED
+                        || (each.round() == view.round()
+                                && (isDistant
+                                        ? each.host().incarnation() >= known
+                                        : each.host().incarnation() == known)))
+                .isPresent();
+    }
+
     boolean isNode(String node, Predicate<NodeStatus> which) {
         return status.nodes().stream().anyMatch(each -> each.name().equals(node) && which.test(each));
     }

@@ -87,6 +87,8 @@ final class PresenceRules {
         return switch (probes.finding()) {
             case NONE -> checking(step, stored);
             case UNABLE -> hadRun ? checking(step, stored) : stopped(step, stored);
+            case WITHOUT_BASE ->
+                hadRun && !ProbeRules.isBaseStopped(step) ? checking(step, stored) : stopped(step, stored);
             case STOPPED ->
                 hadRun
                                 && step.local().hasFormerSupervisor()

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages;
 import io.arewealive.core.base.values.Backoff;
 import io.arewealive.status.NodeStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** Decides when this node probes a package of which it has no run, and stops one that it finds. Not thread-safe. */
@@ -15,6 +16,8 @@ final class ProbeRules {
         NONE,
         /** This node has no control for the package, or its status command cannot be run. */
         UNABLE,
+        /** Its status command fails while a package that it needs does not run here. Then it does not run here either. */
+        WITHOUT_BASE,
         STOPPED,
         /** The package is not stopped: it runs, or its state is unknown. */
         NOT_STOPPED,
@@ -26,6 +29,7 @@ final class ProbeRules {
     private String problem = "";
     private long round = PackageView.NO_ROUND;
     private long requestedRound;
+    private boolean wasBaseMissing;
     private long probeCall;
     private long stopCall;
     private boolean isStopDue;
@@ -69,6 +73,11 @@ final class ProbeRules {
 
     private void call(PackageStep step) {
         PackageView view = step.view();
+        if (finding == Finding.WITHOUT_BASE
+                && round == view.round()
+                && !missingBase(step).isEmpty()) {
+            return;
+        }
         if (isStopDue && !view.isInMaintenance()) {
             if (!step.placement().mayFollowerRunHere(view.name()) || step.hasElapsed(foundNanos, step.stopDelay())) {
                 firstStopNanos = OptionalLong.of(firstStopNanos.orElse(step.nanos()));
@@ -79,6 +88,7 @@ final class ProbeRules {
                 || (finding != Finding.STOPPED && view.mayRunHere())
                 || (view.round() != PackageView.NO_ROUND && !isStoppedIn(view.round()))) {
             requestedRound = view.round();
+            wasBaseMissing = !missingBase(step).isEmpty();
             probeCall = step.call(number ->
                     new PackageDecision.Probe(number, view.definition().status()));
         }
@@ -98,6 +108,11 @@ final class ProbeRules {
     private void probed(PackageStep step, CallResult result) {
         if (result.isOk()) {
             stopped(requestedRound);
+            return;
+        }
+        if (result.kind() != CallResult.Kind.FAILED && isWithoutBase(step)) {
+            stopped(requestedRound);
+            finding = Finding.WITHOUT_BASE;
             return;
         }
         if (problem.isEmpty()) {
@@ -120,6 +135,21 @@ final class ProbeRules {
         }
         isStopDue = true;
         pause(step, step.view().isInMaintenance() ? MAX_RETRY : Duration.ZERO);
+    }
+
+    private boolean isWithoutBase(PackageStep step) {
+        return isStray()
+                ? isBaseStopped(step)
+                : wasBaseMissing || !missingBase(step).isEmpty();
+    }
+
+    /** Returns whether a package that this one needs is recorded as stopped on this node. */
+    static boolean isBaseStopped(PackageStep step) {
+        return missingBase(step).stream().anyMatch(base -> !base.mayRunHere());
+    }
+
+    private static List<PackageView> missingBase(PackageStep step) {
+        return step.placement().missingBase(step.view().name());
     }
 
     private void pause(PackageStep step, Duration time) {

@@ -204,6 +204,7 @@ final class RunRules {
         callAfter(step, RETRY_DELAY);
         stopProblem = result.problem();
         if (!result.isOk()) {
+            run = describe(step, run.token(), run.failureDigest()); // a proof of an earlier supervisor is refuted
             step.decide(new PackageDecision.Warn(result.message()));
             reports.addIfChanged(step, run, PackageState.BLOCKED, stopProblem);
             return;

@@ -95,7 +95,7 @@ final class StopSupervisor implements AutoCloseable {
         String files = order.first().stream()
                 .map(file -> " " + directory.relativize(file))
                 .collect(Collectors.joining());
-        ask("after", token + "", order.limit().toMillis() / 10 + files);
+        send("after " + token + " " + order.limit().toMillis() / 10 + files + "\n");
     }
 
     /** Returns the digest of the secret that proves that the packages are stopped. It is published in advance. */
@@ -121,10 +121,19 @@ final class StopSupervisor implements AutoCloseable {
      * @throws IOException if the shell does not confirm it
      */
     void register(long token, Duration limit, String trouble, String stop) throws IOException {
+        ask("held", token + "", stopArguments(limit, trouble, stop));
+    }
+
+    /** Changes what was {@linkplain #register registered}, without waiting for a shell that may be busy stopping packages. */
+    void replaceStop(long token, Duration limit, String trouble, String stop) throws IOException {
+        send("held " + token + " " + stopArguments(limit, trouble, stop) + "\n");
+    }
+
+    private static String stopArguments(Duration limit, String trouble, String stop) throws IOException {
         if (stop.contains("\n")) {
             throw new IOException("the stop command contains a line break");
         }
-        ask("held", token + "", Math.max(1, limit.toSeconds()) + " " + trouble + " " + stop);
+        return Math.max(1, limit.toSeconds()) + " " + trouble + " " + stop;
     }
 
     /**

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * Keeps the {@link StopSupervisor} running, and regularly extends its permission to run packages. It has a thread of its own, so that a
  * control script that hangs does not stop the other packages. Thread-safe.
  */
-final class StopSupervisorClient implements AutoCloseable {
+final class StopSupervisorClient {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration IDLE_PERMISSION = Duration.ofMinutes(10);
@@ -144,11 +144,14 @@ final class StopSupervisorClient implements AutoCloseable {
                         .orElse(IDLE_PERMISSION));
     }
 
-    /** Releases the shell. It stops packages that are still running. */
-    @Override
-    public void close() {
+    /**
+     * Releases the shell. It stops packages that are still running.
+     *
+     * @param isRecorded whether the cluster knows of all stops. Otherwise the shell sends its proof, so that this node is not fenced
+     */
+    void close(boolean isRecorded) {
         closing.countDown();
         Threads.join(thread, CLOSE_TIMEOUT);
-        supervisor.ifPresent(runs.isEmpty() ? StopSupervisor::close : StopSupervisor::abandon);
+        supervisor.ifPresent(isRecorded && runs.isEmpty() ? StopSupervisor::close : StopSupervisor::abandon);
     }
 }

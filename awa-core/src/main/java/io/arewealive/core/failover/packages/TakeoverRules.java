@@ -8,7 +8,9 @@ import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeStatus;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -94,12 +96,13 @@ final class TakeoverRules {
             return write(step, presence.in(State.STOPPED));
         }
         boolean isNews = presence.state() != State.STOPPED && presence.state() != State.STOP_FAILED;
-        return isNews && step.local().hasReceived(presence.run().failureDigest())
-                ? write(
-                        step,
-                        presence.in(State.STOP_FAILED)
-                                .withProblem("it could not be stopped after its server had ended or lost its lease"))
-                : Optional.empty();
+        if (!isNews || !step.local().hasReceived(presence.run().failureDigest())) {
+            return Optional.empty();
+        }
+        String why = "it could not be stopped after its server had ended or lost its lease";
+        return step.view().implied().equals(Optional.of(presence))
+                ? step.writes().blockedReport(why).map(Proposal::new)
+                : write(step, presence.in(State.STOP_FAILED).withProblem(why));
     }
 
     /** Revokes the lease of a process that is gone and does not run the package. That of a frozen package would not expire. */
@@ -154,7 +157,10 @@ final class TakeoverRules {
                     : Optional.empty();
         }
         if (canFence(step, presence)) {
-            return fence(step, presence, delay);
+            return fence(
+                    step,
+                    presence,
+                    Collections.max(List.of(delay, step.placement().longestStopDelay(presence.node()))));
         }
         if (presence.outlastsNode()) {
             return block(step, presence, delay, PackageSection.UNKNOWN_ON_LOST_NODE);

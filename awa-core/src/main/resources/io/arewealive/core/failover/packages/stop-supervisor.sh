@@ -13,6 +13,7 @@
 #   bye                      ends this shell; no package is registered any longer
 busybox=$1 dir=$2 here='' secret='' ears='' held='' until=0
 trap '' HUP INT TERM
+trap : PIPE # a confirmation that the ended process no longer reads must not end this shell
 
 read_now() { # sets now to the hundredths of a second since the host was started
   read -r up _ </proc/uptime
@@ -59,6 +60,10 @@ await_order() { # TOKEN: waits until the first stop of each package that stops b
 }
 
 finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command, kills remaining processes, removes addresses
+  if [ -e "$dir/$1.stopped" ]; then # by the shell before this one. Its commands may need packages that were stopped after it
+    echo "stopped $1 0"
+    return
+  fi
   eval "limit=\$limit_$1 stop=\$stop_$1"
   group=''
   : >"$dir/$1.closed"
@@ -75,9 +80,9 @@ finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command
   fi
   [ -z "$group" ] || rmdir "$group" 2>/dev/null
   remove_addresses "$1" # no process is left that could add them again
-  read_now
-  [ "$code" -ne 0 ] || [ -e "$dir/$1.stopped" ] || echo "$now" >"$dir/$1.stopped"
   echo "$code" >"$dir/$1.code"
+  read_now
+  [ "$code" -ne 0 ] || echo "$now" >"$dir/$1.stopped"
   echo "stopped $1 $code"
 }
 

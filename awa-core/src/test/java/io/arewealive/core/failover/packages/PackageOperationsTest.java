@@ -58,6 +58,19 @@ class PackageOperationsTest {
     }
 
     @Test
+    void blockedMemberOfAGroupCanBeForcedButNotBound() {
+        apply(operations().define("web", Map.of("together", "db", "quorum_loss", "freeze")));
+        fixture.hold(store, "web", "db-2");
+        fixture.setState("db-2", NodeState.OFFLINE);
+        PackageChange move = PackageChange.move("web", "db-3").forced(true);
+
+        apply(operations().change(move));
+
+        assertEquals(DesiredPackageState.DEFAULT, PackageRecords.desiredState("web", records()));
+        assertRejected("web must run on the same node as db", move);
+    }
+
+    @Test
     void forceIsRejectedWhileTheHolderIsOnline() {
         fixture.hold(store, "db", "db-2");
 

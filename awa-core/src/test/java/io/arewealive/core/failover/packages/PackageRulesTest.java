@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
+import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.kv.KvValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,6 +136,22 @@ class PackageRulesTest {
 
         cluster.startMaintenance("db-2", false);
         assertTrue(rules().findMove("db").isEmpty());
+    }
+
+    @Test
+    void strayPackageWaitsForTheProbeOfItsFollower() {
+        var store = new KvState();
+        define("db", new PlacementConstraints(List.of("web"), List.of(), List.of()));
+        define("web", PlacementConstraints.NONE);
+        cluster.definitions.forEach((name, definition) -> store.apply(
+                PackageRecords.DEFINITIONS.writeAt(0, name, definition),
+                new WriteContext("test", 0, 10_000, changed -> {}, lease -> {})));
+        var packages = PackagesSnapshot.read(
+                RecordSnapshot.of(store), cluster.snapshot().status(), Map.of(), PackageFixture.NOON);
+        var rules = new PackageRules(packages, new PackageRelations(cluster.definitions), any -> true);
+
+        assertTrue(rules.mayFollowerRunHere("db"));
+        assertFalse(rules.mayFollowerRunHere("web"));
     }
 
     private void define(String name, PlacementConstraints constraints) {

@@ -248,6 +248,37 @@ class PackageScenariosTest {
         assertLinesMatch(List.of("db is blocked on n1: .*"), alerts());
     }
 
+    @Test
+    void failedStopAfterTheProofOfTheSupervisorRaisesOneAlert() {
+        begin(Fence.NONE, "stop");
+        holder.pauseServer(15);
+        cluster.run(14);
+
+        holder.behaviors.put(Word.STATUS, Behavior.FAIL);
+        cluster.run(30);
+
+        assertLinesMatch(List.of("db runs on n[23], and may also run on n1: .*"), alerts());
+    }
+
+    @Test
+    void earlierVersionEndsTheBlockAfterItsFailedStop() {
+        cluster = new SimCluster(1, Fence.NONE);
+        cluster.hosts.get(0).powerOff();
+        String report =
+                "{\"v\":1,\"state\":\"%s\",\"node\":\"n1\",\"token\":99,\"since\":\"2026-01-01T00:00:00Z\",\"trouble\":\"x\"}";
+        set("awa/package/db/state", report.formatted("running"));
+        cluster.hosts.get(1).server.orElseThrow().receive("x");
+        cluster.hosts.get(2).server.orElseThrow().receive("x");
+        cluster.define(Map.of());
+        cluster.run(20);
+        assertShown("blocked on n1");
+
+        set("awa/package/db/state", report.formatted("halted"));
+        cluster.run(20);
+
+        assertShown("running on n[23]");
+    }
+
     private void set(String key, String value) {
         cluster.apply("test", new Command.Write(new KvWrite.Set(key, KvValue.of(value), 0)));
     }

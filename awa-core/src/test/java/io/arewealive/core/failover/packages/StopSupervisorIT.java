@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.process.guard.GuardEndpoint;
+import io.arewealive.core.process.guard.ShellFinder;
 import io.arewealive.proof.Processes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -233,6 +235,38 @@ class StopSupervisorIT {
 
         await().atMost(MINUTE).until(() -> supervisor.stoppedFor(7).isPresent() && !supervisor.isAlive());
         assertEquals(List.of("database", "files"), Files.readAllLines(calls));
+    }
+
+    @Test
+    void successorDoesNotRepeatAStopThatHasSucceeded() throws Exception {
+        supervisor.register(7, MINUTE, STOP_FAILURE_SECRET, "true");
+        supervisor.abandon();
+        await().atMost(MINUTE).until(() -> !supervisor.isAlive());
+        open();
+
+        supervisor.register(7, MINUTE, STOP_FAILURE_SECRET, "false");
+
+        assertEquals(0, supervisor.stop(7, MINUTE));
+    }
+
+    @Test
+    void stopsPackagesIfTheProcessEndsBeforeItHasReadAConfirmation() throws Exception {
+        Path own = Files.createDirectory(directory.resolve("own"));
+        Process shell = ShellFinder.ofDefaultPath()
+                .start(
+                        "test",
+                        StopSupervisor.class,
+                        "stop-supervisor.sh",
+                        own.toString(),
+                        ProcessBuilder.Redirect.PIPE);
+        shell.getInputStream().close();
+
+        try (var commands = shell.outputWriter()) {
+            commands.write("watch here 00\nheld 7 60 00 touch " + own.resolve("did") + "\n");
+        }
+
+        assertTrue(shell.waitFor(1, TimeUnit.MINUTES));
+        assertTrue(Files.exists(own.resolve("did")));
     }
 
     @Test
