@@ -86,7 +86,7 @@ final class KnownPackages {
                                 + now.node().orElse("its node")
                                 + now.problem().map(why -> " (" + why + ")").orElse("")
                                 + ", so it was not deleted; check it with awa package status " + name
-                                + ", and repeat the command when it is halted");
+                                + ", and repeat the command when it is halted, or with --force if you are sure that it does not run");
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             now = existing(server, name);

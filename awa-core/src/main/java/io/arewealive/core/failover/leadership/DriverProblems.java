@@ -24,7 +24,8 @@ final class DriverProblems {
                         isWork && isStop(driver) ? Severity.CRITICAL : Severity.WARNING,
                         "driver " + driver.name(),
                         what + why,
-                        "fix the cause; the call is retried automatically"));
+                        (isWork && isStop(driver) ? "stop by hand what must not run twice, then " : "")
+                                + "fix the cause; the call is retried automatically"));
     }
 
     /** Returns the problem of a driver in another process. */

@@ -62,6 +62,7 @@ final class FenceRules {
                 && !view.isLost(presence.node())
                 && result.filter(CallResult::isOk).isEmpty();
         if (isBack
+                || view.namesake(presence).isPresent()
                 || view.revisionOf(presence.node()) != target.get().revision()
                 || !view.presence(presence.node()).equals(Optional.of(presence))) {
             if (call != 0 && result.isEmpty()) {

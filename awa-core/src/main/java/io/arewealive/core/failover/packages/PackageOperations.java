@@ -100,7 +100,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                 view.held().filter(held -> !isOnline(view, held.holder().node()));
         if (!request.force()) {
             view.obstacle()
-                    .map(view::nameOf)
+                    .map(view::describe)
                     .or(() -> absentHolder.map(held -> held.holder().name()))
                     .ifPresent(node -> {
                         throw unverified(name, node);
@@ -143,7 +143,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                     .filter(held -> view.isLost(held.holder().node()))
                     .ifPresent(held -> writes.add(new KvWrite.Revoke(held.lease())));
         } else if (view.obstacle().isPresent()) {
-            throw unverified(name, view.nameOf(view.obstacle().orElseThrow()));
+            throw unverified(name, view.describe(view.obstacle().orElseThrow()));
         } else if (LeadershipController.tokenOf(leadership, records) != 0
                 || view.unconfirmed().findAny().isPresent()) {
             throw new RejectedException("package \"" + name + "\" is not stopped yet; stop it with awa package stop "

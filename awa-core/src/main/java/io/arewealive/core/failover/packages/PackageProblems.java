@@ -95,15 +95,19 @@ public final class PackageProblems {
     /** Reports why no other node takes over, except for a failed stop, which the state of the package describes. */
     private static Optional<Problem> blocked(PackageView view) {
         return view.obstacle()
-                .filter(each -> each.state() != Presence.State.STOP_FAILED)
+                .filter(each -> each.state() != Presence.State.STOP_FAILED
+                        || view.row(each.node()).isEmpty())
                 .map(each -> {
-                    String node = view.nameOf(each);
-                    String remedy = (each.failedFences() > 0 ? "repair the fence command, which is repeated; or " : "")
+                    String node = view.describe(each);
+                    String remedy = (each.failedFences() > 0
+                                            && view.namesake(each).isEmpty()
+                                    ? "repair the fence command, which is repeated; or "
+                                    : "")
                             + view.row(each.node())
                                     .map(row -> (view.isLost(row.id()) ? "start " : "see the log of ") + node + "; or ")
                                     .orElse("")
                             + force(view);
-                    if (view.hasLease(each) && each.problem().isEmpty()) {
+                    if (view.hasLease(each) && each.failedFences() == 0) {
                         return new Problem(
                                 Severity.CRITICAL,
                                 "package " + view.name(),

@@ -134,6 +134,10 @@ final class PackageRun {
         isStopping = true;
     }
 
+    boolean isStopping() {
+        return isStopping;
+    }
+
     CallResult stop() throws InterruptedException {
         if (addresses.isEmpty()) {
             return end();
@@ -154,7 +158,8 @@ final class PackageRun {
                 if (context.threads().nowNanos() - deadlineNanos > 0) {
                     return stoppedNanos().isPresent()
                             ? end()
-                            : CallResult.failed("it cannot be stopped: " + e.getMessage());
+                            : CallResult.failed("it is not stopped in time"
+                                    + ExitDescriptions.lastLine(supervisor.output(token.number())));
                 }
                 // A shell whose permission has expired stops all packages, and does not answer. Its successor does.
                 Thread.sleep(SUPERVISOR_PAUSE.toMillis());

@@ -168,6 +168,22 @@ final class PackageView {
         return row(presence.node()).map(NodeStatus::name).orElse(presence.host().name());
     }
 
+    /** Returns another node with the name that the fence command would receive. */
+    Optional<NodeStatus> namesake(Presence presence) {
+        String node = nameOf(presence);
+        return status.nodes().stream()
+                .filter(row -> row.name().equals(node) && !row.id().equals(presence.node()))
+                .findFirst();
+    }
+
+    /** Names the node for operators, who must not take it for its replacement. */
+    String describe(Presence presence) {
+        String address = presence.host().address();
+        return row(presence.node()).isPresent()
+                ? nameOf(presence)
+                : "the former " + nameOf(presence) + (address.isEmpty() ? "" : " at " + address);
+    }
+
     /** Returns whether no report can be expected from a node. That includes one that is not in the node table. */
     boolean isLost(NodeId node) {
         return row(node)

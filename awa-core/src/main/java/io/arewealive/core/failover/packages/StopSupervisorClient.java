@@ -71,11 +71,10 @@ final class StopSupervisorClient {
                 now.notifySuccessors(successors.get());
             }
         } catch (IOException e) {
-            if (supervisor.isPresent()
-                    && supervisor
-                            .get()
-                            .keepsRunning()) { // otherwise its permission had expired, as without a quorum, and it is
-                // replaced
+            // A shell whose permission has expired, as without a quorum, does not answer while it stops the packages.
+            if (runs.stream().noneMatch(PackageRun::isStopping)
+                    && supervisor.isPresent()
+                    && supervisor.get().keepsRunning()) {
                 threads.failed("the shell that stops packages", e);
             }
         }

@@ -6,7 +6,6 @@ import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.NodeStatus;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -133,9 +132,7 @@ final class TakeoverRules {
                     : Optional.empty();
         }
         if (view.hasLease(presence)) {
-            return presence.run().isFrozen() && view.isLost(node) && canFence(step, presence)
-                    ? fence(step, presence, GRACE)
-                    : Optional.empty();
+            return presence.run().isFrozen() && view.isLost(node) ? resolveFrozen(step, presence) : Optional.empty();
         }
         if (view.isLost(node)) {
             return takeOver(step, presence, step.stopDelay());
@@ -147,6 +144,16 @@ final class TakeoverRules {
                         presence,
                         reportTime(step),
                         "its node is online, but has not reported that it is stopped");
+    }
+
+    /** The lost node keeps its lease, so there is no other holder that could raise the alert. */
+    private Optional<Proposal> resolveFrozen(PackageStep step, Presence presence) {
+        if (canFence(step, presence)) {
+            return fence(step, presence, GRACE);
+        }
+        return presence.problem().isEmpty() && hasWaited(step, presence.node(), GRACE)
+                ? write(step, presence.withProblem(PackageSection.UNKNOWN_ON_LOST_NODE))
+                : Optional.empty();
     }
 
     /** Decides about a silent node whose lease has ended. */
@@ -165,15 +172,18 @@ final class TakeoverRules {
         if (presence.outlastsNode()) {
             return block(step, presence, delay, PackageSection.UNKNOWN_ON_LOST_NODE);
         }
-        boolean isStoppedOnSameMachine = presence.failedFences() == 0
-                && namesake(step.view(), presence)
+        // Another machine may have the address now, so this does not replace a fence that is known to exist.
+        boolean isStoppedAtSameAddress = presence.failedFences() == 0
+                && !step.view().definition().fences()
+                && step.view()
+                        .namesake(presence)
                         .filter(row -> row.host().equals(presence.host().address())
                                 && step.view().candidates().contains(row.id()))
                         .filter(row -> step.hasReported(row.id()))
                         .flatMap(row -> step.view().presence(row.id()))
                         .filter(each -> each.state() == State.STOPPED)
                         .isPresent();
-        return isStoppedOnSameMachine
+        return isStoppedAtSameAddress
                 ? write(step, presence.in(State.STOPPED))
                 : block(
                         step,
@@ -191,15 +201,7 @@ final class TakeoverRules {
     /** A script that ignores the argument succeeds, too. Where the package probably still runs, only a declared fence counts. */
     private static boolean canFence(PackageStep step, Presence presence) {
         return (!presence.outlastsNode() || step.view().definition().fences())
-                && namesake(step.view(), presence).isEmpty();
-    }
-
-    /** Returns another node with the name that the fence command would receive. */
-    private static Optional<NodeStatus> namesake(PackageView view, Presence presence) {
-        String name = view.nameOf(presence);
-        return view.status().nodes().stream()
-                .filter(row -> row.name().equals(name) && !row.id().equals(presence.node()))
-                .findFirst();
+                && step.view().namesake(presence).isEmpty();
     }
 
     private Optional<Proposal> fence(PackageStep step, Presence presence, Duration firstDelay) {

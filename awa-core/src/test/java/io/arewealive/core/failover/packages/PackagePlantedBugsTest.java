@@ -36,9 +36,9 @@ class PackagePlantedBugsTest {
                 bug(
                         "a fence of the node that has the name now",
                         "needless fence",
-                        "TakeoverRules",
-                        "&& namesake(step.view(), presence).isEmpty()",
-                        ""),
+                        "PackageView",
+                        "!row.id().equals(presence.node())",
+                        "false"),
                 bug(
                         "a start before the probes of other nodes",
                         "runs twice",

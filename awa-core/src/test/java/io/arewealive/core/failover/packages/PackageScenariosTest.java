@@ -137,6 +137,9 @@ class PackageScenariosTest {
         }
         cluster.run(60);
         assertShown("blocked on n1b?");
+        assertLinesMatch(List.of("db is blocked on n1: .*"), alerts());
+        assertEquals(
+                !operation.equals("rename"), cluster.criticalProblems().get(0).contains("the former n1 at 127.0.0.1"));
         assertFalse(cluster.change(PackageChange.move(NAME, "n2")));
         cluster.change(PackageChange.stop(NAME));
         cluster.run(10);
@@ -157,9 +160,10 @@ class PackageScenariosTest {
         cluster.add(holder.name, holder.id);
     }
 
-    @Test
-    void packageStartsAfterARestoreOnTheSameMachine() {
-        begin(Fence.DECLARED, "stop");
+    @ParameterizedTest
+    @CsvSource({"IGNORED, running on n.", "DECLARED, blocked on n1"})
+    void newNodeAtTheSameAddressSpeaksForTheFormerOnlyWithoutADeclaredFence(Fence fence, String shown) {
+        begin(fence, "stop");
         holder.powerOff();
         cluster.store.endLeases(1_000, cluster.context("restore"));
         holder.incarnations.set(0, 1L);
@@ -167,7 +171,7 @@ class PackageScenariosTest {
         holder.startServer();
         cluster.run(20);
 
-        assertShown("running on n.");
+        assertShown(shown);
         assertEquals(List.of(), cluster.checks.fences);
     }
 

@@ -83,13 +83,18 @@ final class PackageSimulation {
     }
 
     private void injectFault(SimHost victim) {
-        switch (random.nextInt(10)) {
+        switch (random.nextInt(11)) {
             case 0, 1 -> victim.killServer();
             case 2 -> victim.killServerAndSupervisor();
             case 3 -> victim.powerOff();
             case 4 -> victim.freeze(anySeconds());
             case 5 -> victim.pauseServer(anySeconds());
             case 6, 7 -> victim.cut(anySeconds());
+            case 9 -> { // a stop that fails for longer than the partition lasts
+                victim.cut(anySeconds());
+                victim.behaviors.put(SimHost.Word.STOP, SimHost.Behavior.FAIL);
+                cluster.after(2 * anySeconds() * SECOND, () -> victim.behaviors.remove(SimHost.Word.STOP));
+            }
             case 8 -> {
                 victim.log("is mute");
                 victim.isMute = true;

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -36,6 +37,12 @@ class PackageSimulationTest {
         assertTrue(
                 fences > seeds / 4 && overlaps > 0,
                 "too few hard cases: " + fences + " fences, " + overlaps + " overlaps");
+    }
+
+    /** With this seed, a node is replaced between the confirmation of its fence and its call. */
+    @Test
+    void doesNotFenceANodeThatHasJustTakenOverTheName() {
+        assertDoesNotThrow(new PackageSimulation(841)::run);
     }
 
     private static void trace(long seed) {
