@@ -34,10 +34,10 @@ record LockRequest(ControllerContext context, String name, Duration atMost) {
         if (attempt instanceof LockAttempt.Acquired acquired) {
             Registration renewals = () -> {};
             try (ClusterLock lock = acquired.lock()) {
-                if (!lock.isHeld()) {
-                    return logged(new LockAttempt.Unavailable("its time was over when the cluster confirmed it"));
-                }
                 var locked = new LockedTask(context, name, lock.token(), requestedNanos, atMost);
+                if (!lock.isHeld() || !locked.renewIfLate()) {
+                    return logged(new LockAttempt.Unavailable("the cluster confirmed it too late for its time"));
+                }
                 renewals = renewing.apply(locked);
                 locked.run(task);
             } finally {

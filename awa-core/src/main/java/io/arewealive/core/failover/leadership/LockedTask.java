@@ -8,6 +8,7 @@ import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /** A task under a lock, which the thread of the controller renews meanwhile. Thread-safe. */
 final class LockedTask {
@@ -33,6 +34,26 @@ final class LockedTask {
         this.requestedNanos = requestedNanos;
         this.lease = new RenewedLease(
                 requestedNanos, atMost.minus(atMost.dividedBy(10)), atMost.dividedBy(RENEWALS_PER_LEASE));
+    }
+
+    /**
+     * Renews the lock if its grant has taken so long that a renewal is already due, as while the cluster forms. The task would otherwise
+     * begin with a remainder of its time. Returns whether it may begin.
+     */
+    boolean renewIfLate() {
+        long sentNanos = context.nanos().getAsLong();
+        synchronized (this) {
+            if (!lease.takeRenewal(sentNanos)) {
+                return true;
+            }
+        }
+        var reply = new CompletableFuture<Outcome>();
+        context.store().submit(new Command.Write(new KvWrite.Renew(token)), WRITE_TIMEOUT, reply::complete);
+        Outcome outcome = reply.join();
+        synchronized (this) {
+            answered(outcome, sentNanos);
+            return outcome.isDone() && lease.isCertainAt(context.nanos().getAsLong());
+        }
     }
 
     void run(LeaderTask task) throws Exception {
