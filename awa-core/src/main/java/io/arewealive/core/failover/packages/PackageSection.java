@@ -56,7 +56,8 @@ public final class PackageSection {
 
     private static PackageStatus withObstacle(PackageStatus reported, PackageView view, Presence obstacle) {
         String node = view.nameOf(obstacle);
-        String why = obstacle.problem().orElse(UNKNOWN_ON_LOST_NODE);
+        String why = obstacle.problem().orElse(UNKNOWN_ON_LOST_NODE)
+                + (view.row(obstacle.node()).isPresent() ? "" : " (" + view.describe(obstacle) + ")");
         if (view.startedBeside(obstacle.node()).isPresent()) {
             PackageState state = reported.state().isRunning() ? PackageState.DEGRADED : reported.state();
             return with(

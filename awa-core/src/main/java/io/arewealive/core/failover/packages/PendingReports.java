@@ -1,7 +1,6 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.failover.packages.PackageStep.Proposal;
-import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -20,9 +19,13 @@ final class PendingReports {
     private PackageState lastState = PackageState.HALTED;
 
     /** Sets the leadership to which the following reports belong. */
-    void begin(LeaderRecord holder) {
-        why = holder.why();
-        before = holder.before();
+    void begin(List<String> reasons, Optional<String> previousNode) {
+        why = reasons;
+        before = previousNode;
+    }
+
+    Optional<String> before() {
+        return before;
     }
 
     void add(PackageStep step, Presence.Run run, PackageState state, Optional<String> problem) {

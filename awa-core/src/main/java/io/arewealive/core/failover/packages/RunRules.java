@@ -122,11 +122,20 @@ final class RunRules {
         phase = Phase.STARTING;
         startedNanos = step.nanos();
         lastCheck = Optional.empty();
-        reports.begin(lease.holder());
+        Optional<String> before = attempt == 0 ? previousNode(step, lease) : reports.before();
+        reports.begin(lease.holder().why(), before);
         reports.add(step, run, PackageState.STARTING, Optional.empty());
-        call = step.call(number ->
-                new PackageDecision.Start(number, run, attempt, lease.holder().before(), isFormerSilent));
+        call = step.call(number -> new PackageDecision.Start(number, run, attempt, before, isFormerSilent));
         watch(step, lease);
+    }
+
+    /** The previous holder of the lease may only have tried to fence, and then has reported nothing. */
+    private static Optional<String> previousNode(PackageStep step, Lease lease) {
+        return step.view()
+                .report()
+                .map(PackageReport::node)
+                .filter(node -> !node.isEmpty())
+                .or(() -> lease.holder().before());
     }
 
     private void watch(PackageStep step, Lease lease) {

@@ -57,6 +57,24 @@ class PackageScenariosTest {
         return cluster.alerts.stream().map(alert -> alert.event().message()).toList();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 10})
+    void previousNodeIsTheOneThatRanItAndNotOneThatTriedToFence(int seconds) {
+        beginBlocked("stop");
+        cluster.run(seconds);
+
+        cluster.hosts.forEach(host -> host.behaviors.remove(Word.FENCE));
+        cluster.run(15);
+
+        assertShown("running on n[23]");
+        assertEquals(
+                List.of("after n1"),
+                cluster.trace.stream()
+                        .filter(line -> line.contains("db runs on") && line.contains("after"))
+                        .map(line -> line.substring(line.indexOf("after")))
+                        .toList());
+    }
+
     @Test
     void reportOfTheFormerHolderEndsTheBlockAfterFailedFences() {
         beginBlocked("stop");
