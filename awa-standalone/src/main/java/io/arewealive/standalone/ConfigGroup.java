@@ -5,6 +5,7 @@ import io.arewealive.command.Outcome;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
+import io.arewealive.core.failover.packages.ControlDirectory;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.Catalogue;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -97,7 +99,8 @@ final class ConfigGroup extends Group {
 
     @Command(
             name = "check",
-            description = "Validate the settings that a server started here would use, without" + " starting it.")
+            description =
+                    "Validate the settings and the package files that a server started here would use, without starting it.")
     private static final class CheckCommand implements Callable<Integer> {
 
         private final Shell shell;
@@ -126,7 +129,12 @@ final class ConfigGroup extends Group {
                 AwaConfig config = read(shell, serverOptions);
                 openKeys(config);
                 HeapCheck.ofProcess().requireRoomFor(config);
-                config.warnings().forEach(warning -> shell.say("warning: " + warning));
+                ControlDirectory packages = ControlDirectory.check(config);
+                Stream.concat(config.warnings().stream(), packages.warnings().stream())
+                        .forEach(warning -> shell.say("warning: " + warning));
+                if (!packages.errors().isEmpty()) {
+                    throw new ConfigException(packages.errors());
+                }
                 shell.print(
                         printing.json()
                                 ? JsonText.pretty(RecordJson.list("problems", List.of()))

@@ -72,7 +72,8 @@ final class KnownPackages {
      * @throws CommandFailed if it is not stopped in time; it is not deleted in that case
      */
     static void stop(Server server, String name, Duration timeout) {
-        Outcome outcome = server.packages().change(server.packages().newCommandId(), PackageChange.stop(name), timeout);
+        Outcome outcome =
+                new ServerPackages(server).change(server.packages().newCommandId(), PackageChange.stop(name), timeout);
         if (!outcome.isDone()) {
             throw new CommandFailed(Exit.FAILED, "nothing was deleted: " + outcome.explain());
         }

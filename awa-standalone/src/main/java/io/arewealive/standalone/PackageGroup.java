@@ -79,7 +79,9 @@ final class PackageGroup extends Group {
             var variables = new ScriptVariables(
                     shell().sources().get().workingDirectory().resolve(file));
             String name = Node.requireName(variables.name());
-            return server.packages().define(id, name, variables.values(), timeout);
+            Map<String, String> values = variables.values();
+            variables.warnings().forEach(warning -> shell().say("warning: " + warning));
+            return new ServerPackages(server).define(id, name, values, timeout);
         }
     }
 
@@ -151,7 +153,7 @@ final class PackageGroup extends Group {
             variables.put("before", String.join(",", before));
             variables.put("together", String.join(",", together));
             variables.put("apart", String.join(",", apart));
-            return server.packages().define(id, Node.requireName(name), variables, timeout);
+            return new ServerPackages(server).define(id, Node.requireName(name), variables, timeout);
         }
     }
 
@@ -202,7 +204,8 @@ final class PackageGroup extends Group {
             if (!force) {
                 KnownPackages.stop(server, known, timeout);
             }
-            return server.packages().change(id, PackageChange.delete(known).forced(force), timeout);
+            return new ServerPackages(server)
+                    .change(id, PackageChange.delete(known).forced(force), timeout);
         }
     }
 
@@ -253,7 +256,8 @@ final class PackageGroup extends Group {
         }
 
         private Outcome unbind(Server server, Duration timeout) {
-            return server.packages().change(server.packages().newCommandId(), PackageChange.unbind(name()), timeout);
+            return new ServerPackages(server)
+                    .change(server.packages().newCommandId(), PackageChange.unbind(name()), timeout);
         }
 
         @Override
@@ -392,7 +396,7 @@ final class PackageGroup extends Group {
 
         @Override
         Outcome edit(Server server, CommandId id, Duration timeout) {
-            return server.packages().change(id, change(), timeout);
+            return new ServerPackages(server).change(id, change(), timeout);
         }
     }
 }

@@ -11,9 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
@@ -24,13 +28,19 @@ import java.util.concurrent.TimeUnit;
 final class ScriptVariables {
 
     private static final int TIMEOUT_SECONDS = 10;
+    private static final Set<String> FLAGS = Set.of("failback", ControlFile.FENCE);
 
     private final Path script;
     /** The variables of a control file; empty for a script. */
     private final Map<String, String> settings;
 
+    private final List<String> warnings = new ArrayList<>();
+
     ScriptVariables(Path script) {
-        this.settings = ControlFile.isControlFile(script) ? read(script) : Map.of();
+        Optional<ControlFile> file =
+                Optional.of(script).filter(ControlFile::isControlFile).map(ScriptVariables::read);
+        this.settings = new TreeMap<>(file.map(ControlFile::properties).orElse(Map.of()));
+        file.map(ControlFile::warnings).ifPresent(warnings::addAll);
         if (settings.isEmpty() && (!Files.isRegularFile(script) || !Files.isExecutable(script))) {
             throw new CommandFailed(
                     Exit.FAILED,
@@ -44,7 +54,7 @@ final class ScriptVariables {
         this.script = script;
     }
 
-    private static Map<String, String> read(Path file) {
+    private static ControlFile read(Path file) {
         try {
             return ControlFile.read(file);
         } catch (NoSuchFileException e) {
@@ -56,14 +66,18 @@ final class ScriptVariables {
 
     /** Returns the name of the package. */
     String name() {
-        String name = script.getFileName().toString();
-        return settings.isEmpty() ? name : name.substring(0, name.length() - ControlFile.EXTENSION.length());
+        return ControlFile.packageName(script);
+    }
+
+    /** Returns what is doubtful in the file, and in the {@link #values} if they have been read. */
+    List<String> warnings() {
+        return warnings;
     }
 
     /** Returns the variables that are defined, by name. Their values are valid. */
     Map<String, String> values() {
         try {
-            var variables = new PackageVariables(this::find);
+            var variables = new PackageVariables(this::findWithFlags);
             PackageDefinition unused = variables.definition(); // reads and checks all variables
             requireKnown(variables.names());
             return variables.values();
@@ -84,6 +98,18 @@ final class ScriptVariables {
                             script + " says " + unknown + "=, which is not a known variable; use one of "
                                     + String.join(", ", known));
                 });
+    }
+
+    /** Scripts answer these variables with words of their own, such as {@code manual}. Only a clear yes turns them on. */
+    private Optional<String> findWithFlags(String variable) {
+        return find(variable).map(value -> {
+            if (!FLAGS.contains(variable)
+                    || UsualForms.parseFlag(value.toLowerCase(Locale.ROOT)).isPresent()) {
+                return value;
+            }
+            warnings.add(script + " says " + variable + "=" + value + ", which counts as no; write yes or no");
+            return "no";
+        });
     }
 
     /** Returns the value of a variable; of a script, this is the first line of its output. */

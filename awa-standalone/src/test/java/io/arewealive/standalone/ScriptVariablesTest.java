@@ -1,6 +1,7 @@
 package io.arewealive.standalone;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -65,6 +66,11 @@ class ScriptVariablesTest {
                 assertThrows(CommandFailed.class, () -> script("#!/bin/sh\n[ $2 != quorum_loss ] || echo ignore\n"));
 
         assertTrue(refused.getMessage().contains("quorum_loss=ignore; it must be stop or freeze"), refused::getMessage);
+    }
+
+    @Test
+    void unknownAnswerToFlagCountsAsNo() throws IOException {
+        assertFalse(script("#!/bin/sh\n[ $2 != fence ] || echo manual\n").fences());
     }
 
     @Test

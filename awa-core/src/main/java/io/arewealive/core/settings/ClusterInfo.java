@@ -12,7 +12,7 @@ import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParsingException;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -65,7 +65,7 @@ final class ClusterInfo {
             if (bytes.isEmpty()) {
                 return wrong(FILE, "is larger than 64 KiB; it should contain only my_name, my_host and my_port");
             }
-            String text = SmallFile.text(bytes.get());
+            String text = decode(bytes.get());
             if (text.isBlank()) {
                 return wrong(FILE, "is empty; delete it, or write my_name, my_host and my_port");
             }
@@ -75,15 +75,13 @@ final class ClusterInfo {
                 if (!(value instanceof JsonObject object) || parser.hasNext()) {
                     return wrong(FILE, "must be an object: {\"my_name\": …, \"my_host\": …, \"my_port\": …}");
                 }
-                rejectRepeated(text);
+                warnAboutRepeated(text);
                 return Optional.of(object);
             }
         } catch (JsonParsingException e) {
             String place = FILE + ":" + e.getLocation().getLineNumber() + ":"
                     + e.getLocation().getColumnNumber();
             return wrong(place, "is not JSON: " + FailureText.firstLine(e));
-        } catch (CharacterCodingException e) {
-            return wrong(FILE, "is not in UTF-8; save it in UTF-8");
         } catch (JsonException | IOException e) {
             return wrong(FILE, "cannot be read: " + FailureText.firstLine(e));
         } catch (RuntimeException | StackOverflowError e) {
@@ -91,8 +89,20 @@ final class ClusterInfo {
         }
     }
 
+    /** Also accepts UTF-16 without a byte order mark, as JSON parsers do, and other encodings in members that are ignored. */
+    private String decode(byte[] bytes) {
+        if (SmallFile.isText(bytes)) {
+            return SmallFile.lenientText(bytes);
+        }
+        problems.warn("file", FILE, "is not in UTF-8; save it in UTF-8");
+        if (bytes.length > 1 && (bytes[0] == 0 || bytes[1] == 0)) {
+            return new String(bytes, bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
+        }
+        return SmallFile.lenientText(bytes);
+    }
+
     /** Reports members that occur more than once, of which a JSON parser would silently keep the last. */
-    private void rejectRepeated(String text) {
+    private void warnAboutRepeated(String text) {
         Set<String> names = new HashSet<>();
         int depth = 0;
         try (JsonParser parser = Json.createParser(new StringReader(text))) {
@@ -103,10 +113,10 @@ final class ClusterInfo {
                     case KEY_NAME -> {
                         String name = normalize(parser.getString());
                         if (depth == 1 && KEYS.containsKey(name) && !names.add(name)) {
-                            problems.error(
+                            problems.warn(
                                     KEYS.getOrDefault(name, name),
                                     FILE + " key " + name,
-                                    "is set more than once; keep one");
+                                    "is set more than once, and the last one in lower case applies; keep one");
                         }
                     }
                     default -> {}
@@ -126,6 +136,9 @@ final class ClusterInfo {
             String key = KEYS.get(member);
             if (key == null) {
                 warnAboutMisspelling(written, member);
+                return;
+            }
+            if (!member.equals(written) && object.containsKey(member)) {
                 return;
             }
             text(value)

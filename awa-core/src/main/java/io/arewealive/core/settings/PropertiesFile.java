@@ -86,12 +86,37 @@ final class PropertiesFile {
             List<?> all = said instanceof List<?> repeated ? repeated : List.of(String.valueOf(said));
             for (int i = 0; i < all.size(); i++) {
                 Line line = Line.of(written, String.valueOf(all.get(i)));
-                texts.computeIfAbsent(line.key(), any -> new ArrayList<>()).add(anchored(line));
-                places.merge(line.key(), lines.suffix(written, i), (one, other) -> one + " and " + other);
+                String place = lines.suffix(written, i);
+                if (!line.key().equals(written) && lines.has(line.key())) {
+                    problems.warn(
+                            line.key(),
+                            shownAs + place,
+                            "is set again in another spelling, which has no effect beside " + shownAs
+                                    + lines.suffix(line.key()) + "; keep one line");
+                } else {
+                    texts.computeIfAbsent(line.key(), any -> new ArrayList<>()).add(anchored(line));
+                    places.merge(line.key(), place, (one, other) -> one + " and " + other);
+                }
             }
         });
+        texts.keySet().removeIf(key -> !lines.has(key) && isAmbiguous(key, texts, places));
         return Optional.of(new SettingsLayer(
                 texts, key -> shownAs + places.getOrDefault(key, lines.suffix(key)), Optional.of(file)));
+    }
+
+    /**
+     * Returns whether only other spellings set a key, and more than once. Earlier versions ignored all such lines, so a file with them must
+     * still be accepted.
+     */
+    private boolean isAmbiguous(String key, Map<String, List<String>> texts, Map<String, String> places) {
+        boolean isRepeated = texts.getOrDefault(key, List.of()).size() > 1;
+        if (isRepeated) {
+            problems.warn(
+                    key,
+                    shownAs + places.get(key),
+                    "is set more than once in other spellings, none of which has an effect; keep one line");
+        }
+        return isRepeated;
     }
 
     /** A line of the file, with the setting that it refers to. */

@@ -3,6 +3,9 @@ package io.arewealive.core.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,13 +92,31 @@ class ClusterInfoTest {
                 config.warnings().stream().map(Object::toString).toList());
     }
 
-    @Test
-    void rejectsRepeatedName() {
-        var problem = info("{\"my_port\": 7801, \"x\": {\"my_port\": 1}, \"my_port\": 7802}")
-                .onlyProblem();
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"my_port\": 7801, \"x\": {\"my_port\": 1}, \"my_port\": 7802}",
+                "{\"my_port\": 7802, \"My_Port\": 7801}"
+            })
+    void lastMemberInLowerCaseAppliesWithWarning(String json) {
+        var config = info(json).load();
 
-        assertEquals(
-                "awa.node.port (cluster_info.json key my_port): is set more than once; keep one", problem.toString());
+        assertEquals(7_802, config.identity().port().orElseThrow());
+        assertEquals(1, config.warnings().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-16BE"})
+    void readsOtherEncodingWithWarning(String charset) throws IOException {
+        info("{}");
+        Files.write(
+                fixture.home().resolve(ClusterInfo.FILE),
+                "{\"my_port\": 7802, \"comment\": \"München\"}".getBytes(Charset.forName(charset)));
+
+        var config = fixture.load();
+
+        assertEquals(7_802, config.identity().port().orElseThrow());
+        assertEquals(1, config.warnings().size());
     }
 
     @ParameterizedTest

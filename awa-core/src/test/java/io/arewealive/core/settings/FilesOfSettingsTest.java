@@ -86,13 +86,28 @@ class FilesOfSettingsTest {
         assertEquals("awa.properties:2", fixture.onlyProblem().origin());
     }
 
-    @Test
-    void rejectsSettingInTwoSpellings() {
-        fixture.file("awa.properties", "awa.node.port=7801", "AWA_NODE_PORT=7802");
+    @ParameterizedTest
+    @CsvSource({
+        "awa.node.port=7801, AWA_NODE_PORT=7802, 2",
+        "AWA_NODE_PORT=7802, awa.node.port=7801, 1",
+        "awa.node.port=7801, export awa.node.port=7802, 2"
+    })
+    void dottedKeyWinsOverOtherSpellingWithWarning(String first, String second, int ignoredLine) {
+        AwaConfig config = fixture.file("awa.properties", first, second).load();
 
+        assertEquals(7_801, config.identity().port().orElseThrow());
         assertEquals(
-                "awa.node.port (awa.properties:1 and :2): is set more than once; keep one line",
-                fixture.onlyProblem().toString());
+                List.of("awa.properties:" + ignoredLine),
+                config.warnings().stream().map(problem -> problem.origin()).toList());
+    }
+
+    @Test
+    void ignoresSettingThatOnlyOtherSpellingsRepeatWithWarning() {
+        AwaConfig config = fixture.file("awa.properties", "AWA_CLUSTER=a", "export AWA_CLUSTER=b")
+                .load();
+
+        assertEquals("awa", fixture.setting("awa.cluster").value());
+        assertEquals(1, config.warnings().size());
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.arewealive.standalone.doctor;
 
+import io.arewealive.core.failover.packages.ControlDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks that the server can manage service addresses, if any are allowed: its capabilities, and the required programs. */
+/** Checks the control files, and that the server can manage service addresses if any are allowed: its capabilities, and the required programs. */
 final class PackagesCheck {
 
     private static final String SUBJECT = "packages";
@@ -22,6 +23,20 @@ final class PackagesCheck {
     private PackagesCheck() {}
 
     static List<Finding> findings(DoctorContext context) {
+        List<Finding> found = new ArrayList<>();
+        context.config().map(ControlDirectory::check).ifPresent(files -> {
+            files.errors()
+                    .forEach(each -> found.add(Finding.fail(
+                            SUBJECT,
+                            each.message(),
+                            "this server does not start the package until the file is corrected")));
+            files.warnings().forEach(each -> found.add(Finding.warn(SUBJECT, each.toString(), "")));
+        });
+        found.addAll(addresses(context));
+        return found;
+    }
+
+    private static List<Finding> addresses(DoctorContext context) {
         if (context.config().flatMap(config -> config.setting(NETWORKS)).isEmpty()) {
             return List.of(); // no service addresses are allowed here
         }

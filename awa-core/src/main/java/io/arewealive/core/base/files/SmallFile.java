@@ -43,7 +43,17 @@ public final class SmallFile {
         return text.startsWith(BYTE_ORDER) ? text.substring(BYTE_ORDER.length()) : text;
     }
 
-    /** Decodes a password. Unlike {@link #text}, accepts an unknown encoding, whose invalid bytes are replaced. */
+    /** Returns whether {@link #text} accepts the content. */
+    public static boolean isText(byte[] bytes) {
+        try {
+            String unused = text(bytes);
+            return true;
+        } catch (CharacterCodingException e) {
+            return false;
+        }
+    }
+
+    /** Like {@link #text}, but accepts an unknown encoding, whose invalid bytes are replaced. */
     public static String lenientText(byte[] bytes) {
         try {
             return text(bytes);

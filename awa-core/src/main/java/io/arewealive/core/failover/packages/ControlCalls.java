@@ -1,7 +1,6 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.AsyncLogger;
-import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.exec.Execution;
 import io.arewealive.exec.Execution.ExecutionOutcome;
@@ -21,7 +20,7 @@ record ControlCalls(PackageControl control, NodeExec exec, String node) {
             return CallResult.OK;
         }
         String message =
-                "its status command " + (status.isDone() ? "reports that it runs" : ExitDescriptions.describe(status));
+                "its status command " + (status.isDone() ? "reports that it runs" : control.describe("status", status));
         if (status.outcome() == ExecutionOutcome.NOT_BEGUN || NO_PROGRAM.contains(code)) {
             return CallResult.impaired(message);
         }
@@ -33,7 +32,7 @@ record ControlCalls(PackageControl control, NodeExec exec, String node) {
         Execution stopped = control.call(exec, "stop", PackageToken.NONE, stop.timeout(), false);
         return stopped.isDone()
                 ? CallResult.OK
-                : CallResult.failed("its stop command " + ExitDescriptions.describe(stopped));
+                : CallResult.failed("its stop command " + control.describe("stop", stopped));
     }
 
     CallResult fence(PackageDecision.Fence fence) throws InterruptedException {
@@ -42,7 +41,7 @@ record ControlCalls(PackageControl control, NodeExec exec, String node) {
         }
         Execution fenced = control.call(
                 exec, ControlFile.FENCE, PackageToken.before(fence.node(), fence.token()), fence.timeout(), false);
-        String outcome = ExitDescriptions.describe(fenced);
+        String outcome = control.describe(ControlFile.FENCE, fenced);
         if (fenced.isDone()) {
             LOG.info("node={} package {}: the fence command for {} {}", node, control.name(), fence.node(), outcome);
             return CallResult.OK;

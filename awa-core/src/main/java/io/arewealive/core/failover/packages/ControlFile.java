@@ -1,26 +1,32 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.files.SmallFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A properties file with shell commands, which replaces a control script for simple packages. */
-public final class ControlFile {
+/**
+ * A properties file with shell commands, which replaces a control script for simple packages.
+ *
+ * @param properties all properties, by their names in lower case
+ * @param doubts why a command may not do what its author intended, by its name
+ * @param notices what else is unusual in the file
+ */
+public record ControlFile(Map<String, String> properties, Map<String, String> doubts, List<String> notices) {
 
     /** The file name extension after the name of the package. */
     public static final String EXTENSION = ".properties";
@@ -44,42 +50,82 @@ public final class ControlFile {
             + " ! command systemctl show --property=ActiveState --value $units | grep -Eqv '^(inactive|failed|)$' || return 4;"
             + " return 3; }; ";
 
-    private static final Set<String> LINES = Set.of("start", "stop", "status", FENCE);
+    private static final List<String> LINES = List.of("start", "stop", "status", FENCE);
 
     private static final Pattern QUOTED = Pattern.compile("([\"'])([^\"']* [^\"']*)\\1");
     private static final Pattern BACKSLASH = Pattern.compile("\\\\(.)", Pattern.DOTALL);
 
-    private ControlFile() {}
+    /** Copies the collections. */
+    public ControlFile {
+        properties = Map.copyOf(properties);
+        doubts = Map.copyOf(doubts);
+        notices = List.copyOf(notices);
+    }
 
     /** Returns whether the file is a control file and not a control script. */
     public static boolean isControlFile(Path file) {
         return String.valueOf(file.getFileName()).endsWith(EXTENSION);
     }
 
+    /** Returns the name of the package of a control file or a control script. */
+    public static String packageName(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return isControlFile(file) ? name.substring(0, name.length() - EXTENSION.length()) : name;
+    }
+
     /**
-     * Reads all properties; their names are converted to lower case.
+     * Reads a file. What has only one reasonable meaning is accepted with a {@linkplain #warnings warning}, because a refusal would stop a
+     * package that has run with it.
      *
      * @throws IOException if the file cannot be read or is invalid, or one of {@link #REQUIRED} is missing
      */
-    public static Map<String, String> read(Path file) throws IOException {
+    public static ControlFile read(Path file) throws IOException {
         byte[] bytes = SmallFile.read(file, MAX_BYTES)
                 .orElseThrow(() -> new IOException(file + " is longer than " + MAX_BYTES + " bytes"));
+        List<String> notices = new ArrayList<>();
+        boolean isText = SmallFile.isText(bytes);
+        if (!isText) {
+            notices.add(file + " is not in UTF-8, so characters beyond ASCII are lost; save it in UTF-8");
+        }
+        String text = SmallFile.lenientText(bytes);
         Set<String> repeated = new TreeSet<>();
-        var said = new Properties() {
+        Map<String, String> all = parse(file, withBackslashes(text), repeated);
+        for (String word : REQUIRED) {
+            if (all.getOrDefault(word, "").isEmpty()) {
+                throw new IOException(file + " does not contain " + word + "=; add it with the shell command"
+                        + (isText ? "" : ", and save the file in UTF-8"));
+            }
+        }
+        for (var each : all.entrySet()) {
+            if (each.getValue().contains("\n")) {
+                throw new IOException(
+                        file + " contains " + each.getKey()
+                                + "= with a line break; end the line with a backslash, write \\\\n for a backslash and an n, or move the commands to a script");
+            }
+        }
+        repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and " + name + "="
+                + all.get(name) + " applies; keep one line"));
+        return new ControlFile(all, doubts(file, all, parse(file, text, new TreeSet<>())), notices);
+    }
+
+    /** Of several lines with one name the last applies, but none in another case replaces one in lower case. */
+    private static Map<String, String> parse(Path file, String text, Set<String> repeated) throws IOException {
+        Map<String, String> all = new TreeMap<>();
+        var written = new Properties() {
             @Override
             public synchronized @Nullable Object put(Object key, Object value) {
                 String lower = String.valueOf(key).toLowerCase(Locale.ROOT);
-                Object before = super.put(lower, value);
-                if (before != null) {
+                if (all.containsKey(lower)) {
                     repeated.add(lower);
                 }
-                return before;
+                if (lower.equals(key) || !containsKey(lower)) {
+                    all.put(lower, String.valueOf(value).strip());
+                }
+                return super.put(key, value);
             }
         };
         try {
-            said.load(new StringReader(withBackslashes(SmallFile.text(bytes))));
-        } catch (CharacterCodingException e) {
-            throw new IOException(file + " is not in UTF-8; save it in UTF-8", e);
+            written.load(new StringReader(text));
         } catch (IllegalArgumentException e) {
             throw new IOException(
                     file
@@ -87,43 +133,45 @@ public final class ControlFile {
                             + " twice to mean itself",
                     e);
         }
-        if (!repeated.isEmpty()) {
-            throw new IOException(
-                    file + " contains " + String.join("=, ", repeated) + "= more than once; keep one line of each");
-        }
-        Map<String, String> all = said.stringPropertyNames().stream()
-                .collect(Collectors.toMap(
-                        key -> key, key -> said.getProperty(key).strip(), (a, b) -> a, TreeMap::new));
-        Optional<String> missing = REQUIRED.stream()
-                .filter(word -> all.getOrDefault(word, "").isEmpty())
-                .findFirst();
-        if (missing.isPresent()) {
-            throw new IOException(file + " does not contain " + missing.get() + "=; add it with the shell command");
-        }
-        Optional<String> quoted = LINES.stream()
-                .filter(word -> isQuoted(all.getOrDefault(word, "")))
-                .findFirst();
-        if (quoted.isPresent()) {
-            throw new IOException(
-                    file + " contains " + quoted.get() + "= with quotes around the whole line, which a shell takes for"
-                            + " the name of one program; remove them");
-        }
-        Optional<String> broken = all.entrySet().stream()
-                .filter(each -> each.getValue().contains("\n"))
-                .map(Map.Entry::getKey)
-                .findFirst();
-        if (broken.isPresent()) {
-            throw new IOException(
-                    file + " contains " + broken.get()
-                            + "= with a line break; end the line with a backslash, write \\\\n for a backslash and an n, or move the commands to a script");
-        }
         return all;
+    }
+
+    /** @param plain the properties as {@link Properties} reads them, and with it earlier versions of AWA */
+    private static Map<String, String> doubts(Path file, Map<String, String> all, Map<String, String> plain) {
+        Map<String, String> doubts = new TreeMap<>();
+        for (String word : LINES) {
+            String line = all.getOrDefault(word, "");
+            if (!line.equals(plain.getOrDefault(word, line))) {
+                doubts.put(
+                        word,
+                        file + " contains " + word + "= with the backslash in "
+                                + firstKeptBackslash(line, plain.getOrDefault(word, ""))
+                                + ", which the shell receives, while earlier versions of AWA removed it; remove it, or write it twice to keep it");
+            } else if (isQuoted(line)) {
+                doubts.put(
+                        word,
+                        file + " contains " + word + "= with quotes around the whole line, which a shell takes for"
+                                + " the name of one program; remove them, unless that is intended");
+            }
+        }
+        return doubts;
+    }
+
+    private static String firstKeptBackslash(String line, String plain) {
+        int at = Arrays.mismatch(line.toCharArray(), plain.toCharArray());
+        return line.substring(Math.min(at, line.length()), Math.min(at + 2, line.length()));
+    }
+
+    /** Returns the notices and the doubts. Each names the file and a remedy. */
+    public List<String> warnings() {
+        return Stream.concat(notices.stream(), new TreeMap<>(doubts).values().stream())
+                .toList();
     }
 
     /** Returns whether the whole line is in quotes, contains spaces and is not the path of a program. */
     private static boolean isQuoted(String line) {
         Matcher quoted = QUOTED.matcher(line);
-        return quoted.matches() && !Files.exists(Path.of(quoted.group(2)));
+        return quoted.matches() && !new File(quoted.group(2)).exists();
     }
 
     /**
@@ -140,8 +188,8 @@ public final class ControlFile {
      * Returns the shell command for a property. The exit code 3 of {@code status}, which init scripts and {@code systemctl is-active} use
      * for stopped services, becomes that of a control script.
      */
-    static String line(Map<String, String> said, String word) {
-        String written = said.getOrDefault(word, "true");
+    String line(String word) {
+        String written = properties.getOrDefault(word, "true");
         String line = written.contains("systemctl") ? EXACT_SYSTEMCTL + written : written;
         return word.equals("status")
                 ? "sh -c " + ControlScript.quoted(line) + "; code=$?; [ $code -ne 3 ] || exit " + ControlScript.STOPPED

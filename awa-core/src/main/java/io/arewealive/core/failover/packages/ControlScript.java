@@ -5,6 +5,7 @@ import io.arewealive.core.process.ProgramCall;
 import io.arewealive.core.settings.FileOwnerCheck;
 import io.arewealive.exec.Execution;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -19,9 +20,9 @@ import java.util.TreeMap;
  * status}, {@code fence} or {@code echo VARIABLE}. {@code status} ends with 0 if the package runs, 1 if it is stopped, and 2 if only a part
  * of it runs. {@code fence} ensures that the node {@code AWA_BEFORE} does not run it.
  *
- * @param lines the shell command for each argument, if the file is a {@link ControlFile}; otherwise empty
+ * @param lines the content of the file, unless it is a script
  */
-record ControlScript(String name, Path file, String node, Map<String, String> lines) implements PackageControl {
+record ControlScript(String name, Path file, String node, Optional<ControlFile> lines) implements PackageControl {
 
     /** The exit code of {@code status} for a stopped package. */
     static final int STOPPED = 1;
@@ -32,17 +33,43 @@ record ControlScript(String name, Path file, String node, Map<String, String> li
     /**
      * Returns the control script of a package, if this node has one.
      *
-     * @throws IOException if it is a {@link ControlFile} that cannot be read
+     * @throws IOException if it is not executable, or a {@link ControlFile} that cannot be read
      */
     static Optional<ControlScript> find(Path directory, String name, String node) throws IOException {
         Path script = directory.resolve(name).toAbsolutePath().normalize();
         if (Files.isRegularFile(script) && Files.isExecutable(script)) {
-            return Optional.of(new ControlScript(name, script, node, Map.of()));
+            return Optional.of(new ControlScript(name, script, node, Optional.empty()));
         }
         Path file = script.resolveSibling(name + ControlFile.EXTENSION);
-        return Files.isRegularFile(file)
-                ? Optional.of(new ControlScript(name, file, node, ControlFile.read(file)))
-                : Optional.empty();
+        if (Files.isRegularFile(file)) {
+            return Optional.of(new ControlScript(name, file, node, Optional.of(read(file))));
+        }
+        if (Files.isRegularFile(script)) {
+            throw new IOException(script + " is not executable; run chmod +x " + script);
+        }
+        return Optional.empty();
+    }
+
+    private static ControlFile read(Path file) throws IOException {
+        try {
+            return ControlFile.read(file);
+        } catch (AccessDeniedException e) {
+            throw new IOException(
+                    file + " may not be read by user " + System.getProperty("user.name")
+                            + "; change its owner or its mode",
+                    e);
+        }
+    }
+
+    List<String> warnings() {
+        return lines.map(ControlFile::warnings).orElse(List.of());
+    }
+
+    @Override
+    public String doubt(String word) {
+        return lines.map(each -> each.doubts().get(word))
+                .map(text -> " (" + text + ")")
+                .orElse("");
     }
 
     /** Returns why the file must not be run: another user could have written it. */
@@ -58,7 +85,7 @@ record ControlScript(String name, Path file, String node, Map<String, String> li
         environment.put("AWA_NODE", node);
         String[] command = lines.isEmpty()
                 ? new String[] {file.toString(), word}
-                : new String[] {"/bin/sh", "-c", ControlFile.line(lines, word)};
+                : new String[] {"/bin/sh", "-c", lines.get().line(word)};
         var job = new ProgramCall(
                 stays ? run.marked(command) : List.of(command),
                 Optional.empty(),
@@ -71,7 +98,7 @@ record ControlScript(String name, Path file, String node, Map<String, String> li
 
     @Override
     public boolean hasFence() {
-        return lines.isEmpty() || lines.containsKey(ControlFile.FENCE);
+        return lines.isEmpty() || lines.get().properties().containsKey(ControlFile.FENCE);
     }
 
     @Override
@@ -88,7 +115,7 @@ record ControlScript(String name, Path file, String node, Map<String, String> li
     private String shell(String word) {
         return lines.isEmpty()
                 ? quoted(file.toString()) + " " + word
-                : "sh -c " + quoted(ControlFile.line(lines, word));
+                : "sh -c " + quoted(lines.get().line(word));
     }
 
     /** Quotes a text as a single word for a shell. */

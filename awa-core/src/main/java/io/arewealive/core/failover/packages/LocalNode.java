@@ -23,6 +23,9 @@ interface LocalNode {
     /** Returns whether the control on this node has a fence command. Every script counts as having one. */
     boolean hasFence();
 
+    /** Returns why the control script on this node cannot be used, if it has one. */
+    Optional<String> defect();
+
     /** Returns the {@link Presence.Run#stoppedDigest} of the current stop supervisor. */
     String stoppedDigest();
 

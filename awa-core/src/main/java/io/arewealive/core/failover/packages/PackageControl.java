@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.exec.Execution;
 import java.time.Duration;
@@ -27,4 +28,14 @@ interface PackageControl {
      * stop has failed. With {@code AWA_LOOK} it only checks the status once.
      */
     String stopLine(PackageToken run);
+
+    /** Returns what to add to the message about a failed command, if the file suggests a cause; otherwise an empty text. */
+    default String doubt(String word) {
+        return "";
+    }
+
+    /** Describes how a command has ended, as the end of a sentence. */
+    default String describe(String word, Execution execution) {
+        return ExitDescriptions.describe(execution) + (execution.isDone() ? "" : doubt(word));
+    }
 }

@@ -54,7 +54,7 @@ public final class PackageController implements AutoCloseable {
     // used by the thread only
     private final PackageControls controls;
     private final Map<String, PackageExecutor> executors = new TreeMap<>();
-    private final Map<String, PackageControl> usable = new HashMap<>();
+    private final Map<String, PackageControls.Found> files = new HashMap<>();
     private Map<String, PackageDefinition> definitions = Map.of();
     private PackageRelations relations = new PackageRelations(Map.of());
     private long refreshedNanos;
@@ -142,14 +142,18 @@ public final class PackageController implements AutoCloseable {
 
     private void update(PackagesSnapshot packages) {
         refresh(packages.definitions());
-        var placement = new PackageRules(packages, relations, usable::containsKey);
-        forEach((name, executor) -> executor.update(placement, Optional.ofNullable(usable.get(name))));
+        var placement = new PackageRules(
+                packages, relations, name -> filesOf(name).control().isPresent());
+        forEach((name, executor) -> executor.update(placement, filesOf(name)));
         forEach((name, executor) -> executor.updateStop(stopOrder(name, placement)));
 
         List<Problem> found = new ArrayList<>();
         Map<String, PackageDefinition> runs = new TreeMap<>();
         forEach((name, executor) -> {
             found.addAll(PackageProblems.unrecorded(name, executor.machine(), packages.status()));
+            executor.defect()
+                    .ifPresent(why -> found.add(
+                            PackageProblems.unusable(name, packages.status().viewer(), why)));
             executor.run().ifPresent(run -> runs.put(name, run.definition()));
             if (!definitions.containsKey(name) && executor.isDone()) {
                 executors.remove(name);
@@ -172,9 +176,12 @@ public final class PackageController implements AutoCloseable {
         }
         refreshedNanos = threads.nowNanos();
         context.formerSupervisors().update(now.values());
-        usable.clear();
-        now.forEach(
-                (name, definition) -> controls.find(name, definition).ifPresent(control -> usable.put(name, control)));
+        files.clear();
+        now.forEach((name, definition) -> files.put(name, controls.find(name, definition)));
+    }
+
+    private PackageControls.Found filesOf(String name) {
+        return files.getOrDefault(name, PackageControls.Found.NOTHING);
     }
 
     /** Runs an action for each package. A failure affects only its package. */

@@ -5,11 +5,12 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.IpPrefix;
 import io.arewealive.core.failover.packages.PackageController.Place;
 import io.arewealive.core.process.NodeExec;
+import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Finds the packages that this node can run: those for which it has a control script, or the right to assign their addresses.
@@ -22,7 +23,7 @@ final class PackageControls {
     private final Place place;
 
     private final AddressRights rights;
-    private final Map<String, String> reportedProblems = new HashMap<>();
+    private final Map<String, List<String>> logged = new HashMap<>();
 
     PackageControls(Threads threads, Place place, NodeExec exec) {
         this.threads = threads;
@@ -31,29 +32,38 @@ final class PackageControls {
         this.rights = new AddressRights(exec);
     }
 
-    /** Returns the control of a package; empty if this node cannot or may not run it. */
-    Optional<PackageControl> find(String name, PackageDefinition definition) {
-        try {
-            return read(name, definition);
-        } catch (IOException | RuntimeException e) { // whatever a file contains, it affects only its package
-            reportProblem(name, String.valueOf(e.getMessage()));
-            return Optional.empty();
-        }
+    /**
+     * What this node has for a package.
+     *
+     * @param control empty if this node cannot or may not run it
+     * @param defect why its control script cannot be used, if this node has one
+     */
+    record Found(Optional<PackageControl> control, Optional<String> defect) {
+        static final Found NOTHING = new Found(Optional.empty(), Optional.empty());
     }
 
-    private Optional<PackageControl> read(String name, PackageDefinition definition) throws IOException {
-        Optional<ControlScript> script =
-                definition.scripted() && place.scripts().isPresent()
-                        ? ControlScript.find(place.scripts().get(), name, threads.node())
-                        : Optional.empty();
-        if (definition.scripted() && script.isEmpty()) {
-            return Optional.empty();
+    Found find(String name, PackageDefinition definition) {
+        Optional<ControlScript> script = Optional.empty();
+        Optional<String> defect;
+        try {
+            if (definition.scripted() && place.scripts().isPresent()) {
+                script = ControlScript.find(place.scripts().get(), name, threads.node());
+            }
+            defect = script.flatMap(ControlScript::refusal);
+        } catch (IOException | RuntimeException e) { // whatever a file contains, it affects only its package
+            defect = Optional.of(FailureText.firstLine(e));
         }
-        Optional<String> refusal = script.flatMap(ControlScript::refusal).or(() -> refusal(definition));
-        refusal.ifPresentOrElse(why -> reportProblem(name, why), () -> reportedProblems.remove(name));
-        return refusal.isPresent()
-                ? Optional.empty()
-                : script.<PackageControl>map(Function.identity()).or(() -> Optional.of(new AddressOnlyControl(name)));
+        boolean isMissing = definition.scripted() && script.isEmpty();
+        Optional<String> refusal = defect.or(() -> isMissing ? Optional.empty() : refusal(definition));
+        log(
+                name,
+                refusal.map(why -> List.of("it cannot run on this node: " + why))
+                        .orElse(script.map(ControlScript::warnings).orElse(List.of())));
+        if (isMissing || refusal.isPresent()) {
+            return new Found(Optional.empty(), defect);
+        }
+        return new Found(
+                Optional.of(script.isPresent() ? script.get() : new AddressOnlyControl(name)), Optional.empty());
     }
 
     /**
@@ -70,9 +80,9 @@ final class PackageControls {
                 .or(() -> definition.addresses().isEmpty() ? Optional.empty() : rights.refusal());
     }
 
-    private void reportProblem(String name, String why) {
-        if (!why.equals(reportedProblems.put(name, why))) {
-            LOG.warn("node={} package {} cannot run on this node: {}", threads.node(), name, why);
+    private void log(String name, List<String> warnings) {
+        if (!warnings.equals(logged.put(name, warnings))) {
+            warnings.forEach(each -> LOG.warn("node={} package {}: {}", threads.node(), name, each));
         }
     }
 }

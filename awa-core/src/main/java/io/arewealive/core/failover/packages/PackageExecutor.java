@@ -26,6 +26,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     /** The last usable control. A run continues with it while the control script is being edited. */
     private Optional<PackageControl> control = Optional.empty();
 
+    private Optional<String> defect = Optional.empty();
     private Optional<PackageCandidacy> candidacy = Optional.empty();
     private Optional<LocalNode.Lease> lease = Optional.empty();
     private Optional<PackageRun> run = Optional.empty();
@@ -41,8 +42,9 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     }
 
     /** Evaluates the rules, and begins to execute their decisions. */
-    void update(PackageRules placement, Optional<PackageControl> current) {
-        control = current.or(() -> control);
+    void update(PackageRules placement, PackageControls.Found current) {
+        control = current.control().or(() -> control);
+        defect = current.defect();
         for (Runnable result = results.poll(); result != null; result = results.poll()) {
             result.run();
         }
@@ -153,6 +155,11 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     @Override
     public boolean hasFence() {
         return control.filter(PackageControl::hasFence).isPresent();
+    }
+
+    @Override
+    public Optional<String> defect() {
+        return defect;
     }
 
     @Override

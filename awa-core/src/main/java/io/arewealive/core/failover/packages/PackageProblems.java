@@ -29,8 +29,10 @@ public final class PackageProblems {
                             .or(() -> rest(each, records, status))
                             .or(() -> blocked(view))
                             .or(() -> problem(each));
-                    return Stream.of(bound(each, records), worst, overruled(view))
-                            .flatMap(Optional::stream);
+                    return Stream.concat(
+                            Stream.of(bound(each, records), worst, overruled(view))
+                                    .flatMap(Optional::stream),
+                            unusableElsewhere(view));
                 })
                 .toList();
     }
@@ -53,6 +55,21 @@ public final class PackageProblems {
                         "its state cannot be recorded, so it cannot start or move: " + why,
                         "remove the cause; the write is repeated automatically")));
         return problems;
+    }
+
+    /** The node itself reports its defect without the records, which have it only while the package is stopped there. */
+    private static Stream<Problem> unusableElsewhere(PackageView view) {
+        return view.others()
+                .filter(each -> !view.isLost(each.node()))
+                .flatMap(each -> each.defect().map(why -> unusable(view.name(), view.nameOf(each), why)).stream());
+    }
+
+    static Problem unusable(String name, String node, String why) {
+        return new Problem(
+                Severity.WARNING,
+                "package " + name,
+                node + " cannot use its control file, and does not start it: " + why,
+                "correct the file on " + node + "; no restart is needed");
     }
 
     /** Reminds operators that the last {@code awa package move} still applies. */

@@ -94,7 +94,7 @@ final class PackageRun {
         Execution started = control.call(context.exec(), "start", token, definition.start(), true);
         return started.isDone()
                 ? CallResult.OK
-                : CallResult.failed("its start command " + ExitDescriptions.describe(started));
+                : CallResult.failed("its start command " + control.describe("start", started));
     }
 
     /** Returns for how long certainly no other node can run the package; zero if this node may no longer hold it. */
@@ -126,7 +126,7 @@ final class PackageRun {
         }
         return status.exitCode().orElse(-1) == ControlScript.DEGRADED
                 ? CallResult.impaired("only a part of it runs")
-                : CallResult.failed("its status command " + ExitDescriptions.describe(status));
+                : CallResult.failed("its status command " + control.describe("status", status));
     }
 
     /** Announces that {@link #stop} is the next call. */
@@ -152,19 +152,23 @@ final class PackageRun {
                 int code = supervisor.stop(token.number(), limit);
                 return code == 0
                         ? end()
-                        : CallResult.failed("it cannot be stopped (exit code " + code + ")"
-                                + ExitDescriptions.lastLine(supervisor.output(token.number())));
+                        : CallResult.failed("it cannot be stopped (exit code " + code + ")" + stopDetails(supervisor));
             } catch (IOException e) {
                 if (context.threads().nowNanos() - deadlineNanos > 0) {
                     return stoppedNanos().isPresent()
                             ? end()
-                            : CallResult.failed("it is not stopped in time"
-                                    + ExitDescriptions.lastLine(supervisor.output(token.number())));
+                            : CallResult.failed("it is not stopped in time" + stopDetails(supervisor));
                 }
                 // A shell whose permission has expired stops all packages, and does not answer. Its successor does.
                 Thread.sleep(SUPERVISOR_PAUSE.toMillis());
             }
         }
+    }
+
+    private String stopDetails(StopSupervisor supervisor) {
+        String doubt = control.doubt("stop");
+        return ExitDescriptions.lastLine(supervisor.output(token.number()))
+                + (doubt.isEmpty() ? control.doubt("status") : doubt);
     }
 
     /** Returns when the package was stopped. The stop supervisor may have done that long before this process asked for it. */

@@ -16,8 +16,16 @@ import java.util.UUID;
  * @param run the last run on the node
  * @param failedFences how often fencing the node has failed
  * @param problem why an operator is needed; an alert has reported it
+ * @param defect why the node cannot use its control script; for the status only
  */
-record Presence(Host host, State state, long round, Run run, int failedFences, Optional<String> problem) {
+record Presence(
+        Host host,
+        State state,
+        long round,
+        Run run,
+        int failedFences,
+        Optional<String> problem,
+        Optional<String> defect) {
 
     /** What is known about a package on a node. The names are stored. */
     enum State {
@@ -76,6 +84,10 @@ record Presence(Host host, State state, long round, Run run, int failedFences, O
         this(host, state, round, run, 0, Optional.empty());
     }
 
+    Presence(Host host, State state, long round, Run run, int failedFences, Optional<String> problem) {
+        this(host, state, round, run, failedFences, problem, Optional.empty());
+    }
+
     NodeId node() {
         return host.id();
     }
@@ -101,6 +113,10 @@ record Presence(Host host, State state, long round, Run run, int failedFences, O
 
     Presence withProblem(String why) {
         return new Presence(host, state, round, run, failedFences, Optional.of(why));
+    }
+
+    Presence withDefect(Optional<String> why) {
+        return new Presence(host, state, round, run, failedFences, problem, why);
     }
 
     Presence afterFailedFence(String why) {

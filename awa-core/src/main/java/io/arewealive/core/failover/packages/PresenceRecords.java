@@ -27,7 +27,8 @@ final class PresenceRecords {
                     .putIfSet("stoppedDigest", presence.run().stoppedDigest())
                     .putIfSet("failureDigest", presence.run().failureDigest())
                     .put("failedFences", presence.failedFences())
-                    .put("problem", presence.problem()),
+                    .put("problem", presence.problem())
+                    .putIfSet("defect", presence.defect().orElse("")),
             fields -> new Presence(
                     new Presence.Host(
                             fields.node("node"),
@@ -43,7 +44,8 @@ final class PresenceRecords {
                             fields.text("stoppedDigest", ""),
                             fields.text("failureDigest", "")),
                     fields.integer("failedFences"),
-                    fields.findText("problem")));
+                    fields.findText("problem"),
+                    fields.findText("defect")));
 
     private static final Pattern NODE_ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 

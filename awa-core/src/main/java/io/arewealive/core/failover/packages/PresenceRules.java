@@ -115,11 +115,17 @@ final class PresenceRules {
     }
 
     private Presence stopped(PackageStep step, Presence stored) {
+        Optional<String> defect = step.local().defect();
         boolean isNeeded = stored.state() != State.STOPPED
+                || !stored.defect().equals(defect)
                 || (step.view().definition().scripted() && probes.round() != PackageView.NO_ROUND);
         return isNeeded && !probes.isCalling()
                 ? new Presence(
-                        step.self(), State.STOPPED, probes.round(), stored.run().unsupervised())
+                                step.self(),
+                                State.STOPPED,
+                                probes.round(),
+                                stored.run().unsupervised())
+                        .withDefect(defect)
                 : stored;
     }
 

@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ControlFileTest {
 
@@ -25,6 +27,8 @@ class ControlFileTest {
             status: curl -fs http://127.0.0.1/ \\
                 | grep -q '^ok\\.$'
             """;
+
+    private static final String PLAIN = "start=a\nstop=b\nstatus=c\n";
 
     @TempDir
     Path directory;
@@ -42,41 +46,74 @@ class ControlFileTest {
                         "systemctl stop web",
                         "status",
                         "curl -fs http://127.0.0.1/ | grep -q '^ok\\.$'"),
-                ControlFile.read(file));
+                ControlFile.read(file).properties());
+    }
+
+    private ControlFile read(String further) throws IOException {
+        return ControlFile.read(Files.writeString(directory.resolve("web.properties"), PLAIN + further));
+    }
+
+    private static void assertWarning(ControlFile file, String text) {
+        assertEquals(1, file.warnings().size(), file.warnings()::toString);
+        assertTrue(file.warnings().get(0).contains(text), file.warnings()::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"stop_timeout=1;stop_timeout=2", "STOP_TIMEOUT=1;stop_timeout=2", "stop_timeout=2;STOP_TIMEOUT=1"
+            })
+    void lastLineInLowerCaseAppliesWithWarning(String lines) throws IOException {
+        ControlFile file = read(lines.replace(';', '\n'));
+
+        assertEquals("2", file.properties().get("stop_timeout"));
+        assertWarning(file, "stop_timeout= more than once, and stop_timeout=2 applies");
     }
 
     @Test
-    void rejectsDuplicateProperty() throws IOException {
-        Path file = Files.writeString(directory.resolve("web.properties"), TEXT + "stop=true\n");
+    void readsCommentInLatin1WithWarning() throws IOException {
+        Path file = Files.write(
+                directory.resolve("web.properties"), ("# Größe\n" + PLAIN).getBytes(StandardCharsets.ISO_8859_1));
 
-        var refused = assertThrows(IOException.class, () -> ControlFile.read(file));
+        assertEquals(
+                Map.of("start", "a", "stop", "b", "status", "c"),
+                ControlFile.read(file).properties());
+        assertWarning(ControlFile.read(file), "is not in UTF-8");
+    }
 
-        assertEquals(file + " contains stop= more than once; keep one line of each", refused.getMessage());
+    @ParameterizedTest
+    @ValueSource(strings = {"\\\"", "\\$", "\\."})
+    void keepsAndNamesBackslashThatEarlierVersionsRemoved(String escape) throws IOException {
+        ControlFile file = read("fence = touch " + escape + "x");
+
+        assertEquals("touch " + escape + "x", file.properties().get("fence"));
+        assertWarning(file, "fence= with the backslash in " + escape + ", which the shell receives");
     }
 
     @Test
-    void rejectsQuotedCommandUnlessProgramExists() throws IOException {
-        Path program = Files.createFile(directory.resolve("my program"));
-        Path file = directory.resolve("web.properties");
-        Files.writeString(file, TEXT.replace("systemctl start web", "\"" + program + "\""));
-        assertEquals("\"" + program + "\"", ControlFile.read(file).get("start"));
+    void doubledBackslashAndOneInCommentCauseNoWarning() throws IOException {
+        ControlFile file = read("# \\\"\nfence = grep a\\\\.b \\\n x");
 
-        Files.writeString(file, TEXT.replace("systemctl start web", "\"systemctl start web\""));
-        var refused = assertThrows(IOException.class, () -> ControlFile.read(file));
+        assertEquals("grep a\\.b x", file.properties().get("fence"));
+        assertEquals(List.of(), file.warnings());
+    }
 
-        assertTrue(
-                String.valueOf(refused.getMessage()).contains("start= with quotes around the whole line"),
-                refused::toString);
+    /** The program may be on a disk that only the node with the package has. */
+    @Test
+    void warnsOfQuotedCommandUnlessProgramExists() throws IOException {
+        Path program = directory.resolve("my program");
+        assertWarning(read("fence=\"" + program + "\""), "fence= with quotes around the whole line");
+
+        Files.createFile(program);
+
+        assertEquals(List.of(), read("fence=\"" + program + "\"").warnings());
     }
 
     @Test
-    void rejectsUnsupportedEncoding() throws IOException {
-        Path file = directory.resolve("web.properties");
-        Files.write(file, TEXT.getBytes(StandardCharsets.ISO_8859_1));
+    void namesTheEncodingIfItHidesTheCommands() throws IOException {
+        Path file = Files.write(directory.resolve("web.properties"), PLAIN.getBytes(StandardCharsets.UTF_16LE));
 
         var refused = assertThrows(IOException.class, () -> ControlFile.read(file));
 
-        assertTrue(
-                String.valueOf(refused.getMessage()).endsWith("is not in UTF-8; save it in UTF-8"), refused::toString);
+        assertTrue(String.valueOf(refused.getMessage()).endsWith("save the file in UTF-8"), refused::toString);
     }
 }

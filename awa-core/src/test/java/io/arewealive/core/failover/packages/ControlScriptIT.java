@@ -60,7 +60,7 @@ class ControlScriptIT {
         assertTrue(systemctl.toFile().setExecutable(true));
         Path file = Files.writeString(
                 directory.resolve("web.properties"), "start=true\nstop=true\nstatus=systemctl is-active --quiet web\n");
-        var status = new ProcessBuilder("/bin/sh", "-c", ControlFile.line(ControlFile.read(file), "status"));
+        var status = new ProcessBuilder("/bin/sh", "-c", ControlFile.read(file).line("status"));
         status.environment().put("PATH", programs + ":" + System.getenv("PATH"));
         status.environment().put("STATE", state);
 

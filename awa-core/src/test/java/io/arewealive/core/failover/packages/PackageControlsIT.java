@@ -23,9 +23,8 @@ class PackageControlsIT {
     @TempDir
     Path directory;
 
-    /** The first file has a quoted command that is no valid path. */
     @ParameterizedTest
-    @ValueSource(strings = {"start=\"a \\u0000b\"\nstop=true\nstatus=false\n", "start=true\n", "\\uXYZ"})
+    @ValueSource(strings = {"start=true\n", "\\uXYZ"})
     void badControlFileAffectsOnlyItsPackage(String content) throws Exception {
         Files.writeString(directory.resolve("bad.properties"), content);
         Files.writeString(directory.resolve("good.properties"), "start=true\nstop=true\nstatus=false\n");
@@ -36,8 +35,11 @@ class PackageControlsIT {
             var controls = new PackageControls(
                     threads, new PackageController.Place(Optional.of(directory), List.of(), directory), exec);
 
-            assertEquals(Optional.empty(), controls.find("bad", PackageDefinition.DEFAULT));
-            assertTrue(controls.find("good", PackageDefinition.DEFAULT).isPresent());
+            PackageControls.Found bad = controls.find("bad", PackageDefinition.DEFAULT);
+            assertEquals(Optional.empty(), bad.control());
+            assertTrue(bad.defect().orElseThrow().contains("bad.properties"), bad::toString);
+            assertTrue(
+                    controls.find("good", PackageDefinition.DEFAULT).control().isPresent());
         }
     }
 }

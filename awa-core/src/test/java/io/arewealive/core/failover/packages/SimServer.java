@@ -267,6 +267,11 @@ final class SimServer implements LocalNode {
     }
 
     @Override
+    public Optional<String> defect() {
+        return Optional.empty();
+    }
+
+    @Override
     public String stoppedDigest() {
         return supervisor.digest;
     }
