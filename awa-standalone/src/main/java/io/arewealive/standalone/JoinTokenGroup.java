@@ -55,6 +55,7 @@ final class JoinTokenGroup extends Group {
 
     private static Invitation create(Server server, Duration lifetime) {
         ClusterStatus status = server.status();
+        ServerVersions.requireJoinTokens(status);
         NodeStatus self = status.nodes().stream()
                 .filter(node -> node.id().equals(status.viewerId()))
                 .findFirst()

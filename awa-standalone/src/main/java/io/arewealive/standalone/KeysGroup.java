@@ -73,6 +73,7 @@ final class KeysGroup extends Group {
 
         @Override
         int execute(Server server) {
+            ServerVersions.requireKeyRenewal(server.status());
             return HeartbeatAnswer.of(server, "{\"level\":\"keys\",\"command\":{\"action\":\"renew\"}}")
                     .show(shell(), printing());
         }

@@ -2,7 +2,6 @@ package io.arewealive.standalone.proof;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,16 +13,16 @@ import java.util.stream.Stream;
  * @param launcher its {@code bin/awa}
  */
 record EarlierRelease(Path launcher) {
+    private static final String LAUNCHER = "awa-standalone/target/awa/bin/awa";
 
-    /** Builds a commit of this source tree, unless {@code -Dtest.earlier} names the launcher. */
+    /** Builds a commit of this source tree, unless {@code -Dtest.releases} names a directory in which it has been built under its name. */
     static EarlierRelease build(String commit, Path directory) throws Exception {
-        String given = System.getProperty("test.earlier", "");
+        String given = System.getProperty("test.releases", "");
         if (!given.isEmpty()) {
-            return new EarlierRelease(Path.of(given));
+            return new EarlierRelease(Path.of(given, commit, LAUNCHER));
         }
-        run(new File("..").getCanonicalFile(), "git archive " + commit + " | tar x -C " + directory);
-        run(directory.toFile(), "mvn -B -q package -DskipTests -Dcyclonedx.skip -pl awa-standalone -am");
-        return new EarlierRelease(directory.resolve("awa-standalone/target/awa/bin/awa"));
+        run("src/build/build-release", commit, directory.toString());
+        return new EarlierRelease(directory.resolve(LAUNCHER));
     }
 
     /** Starts a server of this release for the first time. */
@@ -49,12 +48,11 @@ record EarlierRelease(Path launcher) {
         return launcher.resolveSibling("../lib") + "/*";
     }
 
-    private static void run(File directory, String line) throws Exception {
-        Process process = new ProcessBuilder("sh", "-ec", line)
-                .directory(directory)
+    private static void run(String... command) throws Exception {
+        Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        assertEquals(0, process.onExit().get(10, TimeUnit.MINUTES).exitValue(), line);
+        assertEquals(0, process.onExit().get(10, TimeUnit.MINUTES).exitValue(), String.join(" ", command));
     }
 }

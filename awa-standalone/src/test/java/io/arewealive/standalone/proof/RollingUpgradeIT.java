@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,35 @@ class RollingUpgradeIT {
     @BeforeAll
     static void build() throws Exception {
         earlier = EarlierRelease.build(COMMIT, releases);
+    }
+
+    /** After the installation of a new version, its commands meet the server that has not been restarted yet. */
+    @Test
+    void newCommandsWorkAtEarlierServerOrSayThatItIsTooOld() throws Exception {
+        try (Box box = new Box(home, "db-1")) {
+            MarkerPackage.configure(box, home, "");
+            earlier.start(box, box);
+            var disk = new MarkerPackage(home, "disk");
+
+            assertDone(box.awa("package", "init", disk.write("stop_timeout=3")));
+            disk.awaitState(box, "running on db-1");
+            assertDone(box.awa("package", "init", disk.write("stop_timeout=4")));
+            assertDone(box.awa("package", "stop", "disk"));
+            disk.awaitState(box, "halted .*");
+            assertDone(box.awa("package", "run", "disk"));
+            assertDone(box.awa("package", "move", "disk", "db-1", "--once"));
+            assertDone(box.awa("package", "delete", "disk"));
+            disk.awaitState(box, "");
+
+            for (Box.Result refused : List.of(box.awa("keys", "renew"), box.awa("join-token", "create"))) {
+                assertEquals(1, refused.code(), refused::toString);
+                assertTrue(refused.err().contains("the server on db-1 is too old for"), refused::toString);
+            }
+        }
+    }
+
+    private static void assertDone(Box.Result result) {
+        assertEquals(0, result.code(), result::toString);
     }
 
     @ParameterizedTest

@@ -1,0 +1,39 @@
+package io.arewealive.standalone;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeStatus;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Refuses commands that servers of an early version would ignore or misunderstand. */
+final class ServerVersions {
+
+    /** Servers with an earlier protocol have neither join tokens nor the renewal of keys. */
+    private static final int KEY_EXCHANGE = Protocol.STEADY_RESTARTS;
+
+    private ServerVersions() {}
+
+    static void requireJoinTokens(ClusterStatus status) {
+        require(
+                status,
+                node -> node.id().equals(status.viewerId()),
+                "join tokens; restart it with this version of AWA, or run this command on an upgraded server");
+    }
+
+    static void requireKeyRenewal(ClusterStatus status) {
+        require(status, node -> true, "awa keys renew; upgrade all servers, and restart them");
+    }
+
+    private static void require(ClusterStatus status, Predicate<NodeStatus> isInvolved, String featureAndRemedy) {
+        List<String> old = status.nodes().stream()
+                .filter(isInvolved)
+                .filter(node -> node.protocol().orElse(KEY_EXCHANGE) < KEY_EXCHANGE)
+                .map(NodeStatus::name)
+                .toList();
+        if (!old.isEmpty()) {
+            throw new CommandFailed(
+                    Exit.FAILED, "the server on " + String.join(", ", old) + " is too old for " + featureAndRemedy);
+        }
+    }
+}
