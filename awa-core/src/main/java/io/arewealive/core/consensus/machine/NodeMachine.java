@@ -432,7 +432,9 @@ public final class NodeMachine {
             factsFrom(from, beat.facts(), staleVoters.received(from, incarnation, beat.facts()));
         } else if (message instanceof Message.Ping ask) {
             context.send(from, statusPolling.answer(ask));
-            largeCluster.pinged(from);
+            if (ask.requestsHeartbeats()) {
+                largeCluster.pinged(from);
+            }
         } else if (message instanceof MonitoringMessage monitoring) {
             if (monitoring instanceof MonitoringMessage.Report report) {
                 factsFrom(from, report.facts(), staleVoters.received(from, incarnation, report.facts()));

@@ -10,7 +10,6 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +19,6 @@ import java.util.Set;
 
 /** Builds the cluster status as observed by this node. Called from the node's loop only. */
 final class StatusBuilder {
-    /** For how long the latency of a distant node is shown. It is measured only for the status request of a client. */
-    private static final long DISTANT_LATENCY_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final MachineContext context;
     private final Quorum quorum;
@@ -126,9 +123,8 @@ final class StatusBuilder {
         NodeState state = peer.map(Peer::state).orElse(NodeState.UNKNOWN);
         Optional<NodeFacts> facts = Optional.ofNullable(context.facts.get(id));
         boolean isDistant = !context.liveness.isMonitored(id);
-        Optional<MachineContext.RoundTrip> reach = peer.filter(Peer::isExpected)
-                .map(expected -> context.roundTrips.get(id))
-                .filter(measured -> !isDistant || context.now.nanos() - measured.sentNanos() < DISTANT_LATENCY_NANOS);
+        Optional<MachineContext.RoundTrip> reach =
+                peer.filter(Peer::isExpected).map(expected -> context.roundTrips.get(id));
         OptionalLong version = optional(facts.map(NodeFacts::version));
         Optional<MachineContext.FactsReceipt> receipt = Optional.ofNullable(context.factsReceipts.get(id));
         long factsAgeMillis = receipt.map(each -> (context.now.nanos() - each.atNanos()) / 1_000_000)

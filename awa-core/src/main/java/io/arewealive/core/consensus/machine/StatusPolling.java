@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 
 /**
  * Requests the status of other nodes: of all nodes for a client that wants the cluster status, of single nodes whose
- * state is in doubt, and {@linkplain PingSchedule periodically} of the monitored nodes, so that latency and clock offset are always available.
+ * state is in doubt, and {@linkplain PingSchedule periodically} of the monitored nodes and {@linkplain DistantMeasurements rarely} of the others, so
+ * that latency and clock offset are available.
  * Called from the node's loop only.
  */
 final class StatusPolling {
@@ -40,6 +41,7 @@ final class StatusPolling {
     private final Map<Long, Request> requests = new HashMap<>();
     private final List<Round> rounds = new ArrayList<>();
     private final PingSchedule schedule;
+    private final DistantMeasurements distant;
     private final RoundRobin turns = new RoundRobin();
     private long lastRequest;
     private long nextProbeNanos;
@@ -57,6 +59,7 @@ final class StatusPolling {
     StatusPolling(MachineContext context) {
         this.context = context;
         this.schedule = new PingSchedule(context);
+        this.distant = new DistantMeasurements(context);
         this.nextProbeNanos = context.now.nanos();
     }
 
@@ -174,6 +177,7 @@ final class StatusPolling {
             turns.take(probed, context.isLargeCluster ? probed.size() : MAX_PROBES)
                     .forEach(this::ask);
         }
+        distant.takeTurn().forEach(node -> ask(node, Message.Ping.FIRST_MEASUREMENT + ++lastRequest));
     }
 
     long deadlineNanos() {

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 final class StatusProblems {
 
     private static final String CHECK_THIS_NODE = "check this node first: see the problem reported for the network";
-    private static final double CLOCK_OFFSET_MILLIS = 1_000;
+    static final double CLOCK_OFFSET_MILLIS = 1_000;
     private static final long STARTUP_GRACE_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final MachineContext context;
@@ -293,10 +293,7 @@ final class StatusProblems {
                         offlineRemedy(node)));
             case LEFT ->
                 found.add(new Problem(
-                        Severity.WARNING,
-                        node.name(),
-                        "left at " + node.since(),
-                        "start it again, or delete it with: awa node delete " + node.name()));
+                        Severity.WARNING, node.name(), "left at " + node.since(), "start it again" + orDelete(node)));
             case UNKNOWN ->
                 found.add(new Problem(
                         Severity.WARNING,
@@ -304,8 +301,7 @@ final class StatusProblems {
                         "never heard by " + context.setup.self().name() + ": " + node.reason(),
                         ownMismatch().isPresent()
                                 ? CHECK_THIS_NODE
-                                : "start it at " + node.address() + ", or delete it with: awa node delete "
-                                        + node.name()));
+                                : "start it at " + node.address() + orDelete(node)));
         }
     }
 
@@ -320,7 +316,12 @@ final class StatusProblems {
         }
         return "unreachable".equals(node.reason())
                 ? "check the network to " + address + " and whether its process hangs or its host is down"
-                : "start it at " + address + ", or delete it with: awa node delete " + node.name();
+                : "start it at " + address + orDelete(node);
+    }
+
+    /** A deletion is a write, which needs a quorum. */
+    private String orDelete(NodeStatus node) {
+        return quorum.isReachable() ? ", or delete it with: awa node delete " + node.name() : "";
     }
 
     private void addOnlineNodeProblems(NodeStatus node, List<Problem> found) {

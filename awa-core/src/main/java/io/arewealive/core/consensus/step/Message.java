@@ -70,7 +70,16 @@ public sealed interface Message
      * Checks whether a node is alive; it replies immediately, and sends heartbeats to the sender for some seconds. A negative number also
      * requests the node's start history. Earlier versions reply to it as to any other.
      */
-    record Ping(long number) implements Message {}
+    record Ping(long number) implements Message {
+
+        /** Numbers from this one on only measure the round trip. Earlier versions treat them like any other. */
+        public static final long FIRST_MEASUREMENT = 1L << 62;
+
+        /** Returns whether the sender may monitor the receiver, and then needs its heartbeats. */
+        public boolean requestsHeartbeats() {
+            return number < FIRST_MEASUREMENT;
+        }
+    }
 
     /** The reply to {@link Ping} with the same number. */
     record PingReply(long number, NodeFacts facts, Optional<IncarnationHistory> starts) implements Message {}

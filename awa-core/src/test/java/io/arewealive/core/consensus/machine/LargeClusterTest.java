@@ -4,6 +4,7 @@ import static io.arewealive.status.NodeState.LEFT;
 import static io.arewealive.status.NodeState.OFFLINE;
 import static io.arewealive.status.NodeState.ONLINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Protocol;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -188,7 +190,6 @@ class LargeClusterTest {
         long ageMillis = cluster.local.now().wallMillis()
                 - distant.reportedAt().orElseThrow().toEpochMilli();
         assertTrue(ageMillis >= 0 && ageMillis < 7_000, ageMillis + " ms");
-        assertEquals(OptionalDouble.empty(), distant.latencyMillis());
         assertEquals(Role.OBSERVER, distant.role());
         assertEquals(cluster.status(18, 18).version(), distant.version());
         assertEquals(OptionalLong.of(0), distant.lag());
@@ -198,6 +199,34 @@ class LargeClusterTest {
                 (double) distant.uptimeSeconds().orElseThrow(),
                 7.0);
         assertEquals(List.of(), cluster.local.host(10).snapshot().status().problems());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 60", "21, 1140"})
+    void measuresLatencyAndClockOfAllDistantNodesInTurn(int size, int seconds) {
+        var cluster = new LargeCluster(size, 1);
+
+        cluster.local.run(Duration.ofSeconds(seconds));
+
+        for (int node : cluster.allExcept(List.of(6))) {
+            assertTrue(cluster.status(6, node).latencyMillis().isPresent(), "n" + node);
+            assertEquals(OptionalDouble.of(0), cluster.status(6, node).clockOffsetMillis());
+        }
+    }
+
+    @Test
+    void advisesDeletionOfLostNodeOnlyWithQuorum() {
+        var cluster = new LargeCluster(3, 1);
+        Supplier<String> advice =
+                () -> cluster.local.host(1).snapshot().status().problems().toString();
+
+        cluster.local.kill(3);
+        cluster.local.run(SECOND);
+        assertTrue(advice.get().contains("awa node delete n3"), advice);
+
+        cluster.local.kill(2);
+        cluster.local.run(SECOND);
+        assertFalse(advice.get().contains("awa node delete"), advice);
     }
 
     @Test
