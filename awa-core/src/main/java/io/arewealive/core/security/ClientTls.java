@@ -8,15 +8,20 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /** Creates the TLS contexts of clients without a key of their own, such as consoles. */
 public final class ClientTls {
@@ -45,6 +50,25 @@ public final class ClientTls {
         } catch (GeneralSecurityException | IOException e) {
             throw new InitException(
                     Reason.REFUSED, "this Java installation does not support the trusted certificates: " + e, e);
+        }
+    }
+
+    /**
+     * Returns the certificates in a PEM file or, without one, those that the Java installation trusts.
+     *
+     * @throws InitException if they cannot be read
+     */
+    public static Set<X509Certificate> trusted(Optional<Path> pem) {
+        if (pem.isPresent()) {
+            return certificates(pem.get());
+        }
+        try {
+            var factory = TrustManagerFactory.getInstance("PKIX");
+            factory.init((KeyStore) null);
+            return Set.copyOf(List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers()));
+        } catch (GeneralSecurityException e) {
+            throw new InitException(
+                    Reason.REFUSED, "the trusted certificates of this Java installation cannot be read: " + e, e);
         }
     }
 

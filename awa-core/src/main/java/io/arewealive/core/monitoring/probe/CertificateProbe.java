@@ -4,22 +4,16 @@ import io.arewealive.core.base.values.Units;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
-import io.arewealive.heartbeat.StateCode;
 import io.arewealive.part.PartSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -64,7 +58,8 @@ final class CertificateProbe implements Probe {
             plain.setSoTimeout(millis);
             try (var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true)) {
                 socket.startHandshake();
-                return Certificates.check(now, minValidity, socket.getSession().getPeerCertificates());
+                return new CertificateExpiry(minValidity, Optional.empty())
+                        .check(now, socket.getSession().getPeerCertificates());
             }
         }
     }
@@ -92,35 +87,6 @@ final class CertificateProbe implements Probe {
         @Override
         public X509Certificate[] getAcceptedIssuers() {
             return new X509Certificate[0];
-        }
-    }
-
-    /** Checks when the server certificate and its issuer expire. Other certificates of the chain may be unused, such as an old cross-signed root. */
-    static final class Certificates {
-
-        private Certificates() {}
-
-        static Finding check(Instant now, Duration least, Certificate... chain) {
-            List<X509Certificate> all = Arrays.stream(chain)
-                    .filter(X509Certificate.class::isInstance)
-                    .map(X509Certificate.class::cast)
-                    .toList();
-            Optional<Instant> own = all.stream().findFirst().map(Certificates::end);
-            Optional<Instant> signer = all.stream()
-                    .skip(1)
-                    .filter(each ->
-                            each.getSubjectX500Principal().equals(all.get(0).getIssuerX500Principal()))
-                    .map(Certificates::end)
-                    .max(Comparator.naturalOrder());
-            return Stream.concat(own.stream(), signer.stream())
-                    .min(Comparator.naturalOrder())
-                    .filter(end -> end.isBefore(now.plus(least)))
-                    .map(end -> Finding.of(StateCode.CERTIFICATE_ENDS, "the certificate is valid until " + end))
-                    .orElse(Finding.RUNNING);
-        }
-
-        private static Instant end(X509Certificate certificate) {
-            return certificate.getNotAfter().toInstant();
         }
     }
 }

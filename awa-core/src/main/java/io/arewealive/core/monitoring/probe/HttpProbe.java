@@ -104,7 +104,7 @@ final class HttpProbe implements Probe {
             if (expected.isPresent() && !contains(connection, expected.get())) {
                 return Finding.of(StateCode.WRONG_ANSWER, "its answer has no \"" + expected.get() + "\"");
             }
-            return CertificateProbe.Certificates.check(now, minValidity, certificates);
+            return new CertificateExpiry(minValidity, trust).check(now, certificates);
         } finally {
             connection.disconnect();
         }

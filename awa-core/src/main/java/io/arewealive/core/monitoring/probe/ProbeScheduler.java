@@ -45,9 +45,9 @@ final class ProbeScheduler implements AutoCloseable {
     private static final long NEVER = Long.MAX_VALUE;
     /**
      * After its timeout and this time, a probe that does not return is abandoned, and the service is probed on another thread. The time
-     * doubles with each abandoned probe.
+     * triples with each abandoned probe.
      */
-    static final Duration ABANDON_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration ABANDON_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int MAX_ABANDONED = 6;
 
@@ -250,7 +250,7 @@ final class ProbeScheduler implements AutoCloseable {
             if (schedule.abandonedProbes < MAX_ABANDONED
                     && now - limit(last)
                             >= ABANDON_TIMEOUT
-                                    .multipliedBy(1L << schedule.abandonedProbes)
+                                    .multipliedBy(Math.round(Math.pow(3, schedule.abandonedProbes)))
                                     .toNanos()) {
                 running.remove(schedule);
                 last.isAbandoned = true;

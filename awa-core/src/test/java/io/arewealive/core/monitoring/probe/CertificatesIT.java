@@ -20,6 +20,7 @@ import java.security.KeyStore;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -87,14 +89,39 @@ class CertificatesIT {
                 StateCode.CERTIFICATE_ENDS, probe("server", "authority", late).code());
     }
 
+    @Test
+    void ignoresCrossSignedCopyOfTrustedIssuer() throws Exception {
+        Certificate[] chain = {keys.getCertificate("server"), crossSigned("authority", "spare", 5)};
+        Duration least = Duration.ofDays(14);
+
+        assertEquals(
+                Finding.RUNNING,
+                new CertificateExpiry(least, Optional.of(pem("authority"))).check(Instant.now(), chain));
+        for (Optional<Path> other : List.of(Optional.of(pem("spare")), Optional.<Path>empty())) {
+            assertEquals(
+                    StateCode.CERTIFICATE_ENDS,
+                    new CertificateExpiry(least, other)
+                            .check(Instant.now(), chain)
+                            .code());
+        }
+    }
+
+    private static Certificate crossSigned(String alias, String signer, int days) throws Exception {
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool") + " -keystore keys.p12 -storepass changeit";
+        Process signing = new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "%1$s -certreq -alias %2$s | %1$s -gencert -alias %3$s -ext bc:c -validity "
+                                        .formatted(keytool, alias, signer)
+                                + days)
+                .directory(directory.toFile())
+                .start();
+        return CertificateFactory.getInstance("X.509").generateCertificate(signing.getInputStream());
+    }
+
     private static Finding probe(String alias, String trusted, Instant now) throws Exception {
-        Path pem = Files.writeString(
-                directory.resolve(trusted + ".pem"),
-                "-----BEGIN CERTIFICATE-----\n"
-                        + Base64.getMimeEncoder()
-                                .encodeToString(keys.getCertificate(trusted).getEncoded())
-                        + "\n-----END CERTIFICATE-----\n",
-                US_ASCII);
+        Path pem = pem(trusted);
         HttpsServer server =
                 HttpsServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(context(alias)));
@@ -111,6 +138,16 @@ class CertificatesIT {
         } finally {
             server.stop(0);
         }
+    }
+
+    private static Path pem(String alias) throws Exception {
+        return Files.writeString(
+                directory.resolve(alias + ".pem"),
+                "-----BEGIN CERTIFICATE-----\n"
+                        + Base64.getMimeEncoder()
+                                .encodeToString(keys.getCertificate(alias).getEncoded())
+                        + "\n-----END CERTIFICATE-----\n",
+                US_ASCII);
     }
 
     private static SSLContext context(String alias) throws Exception {

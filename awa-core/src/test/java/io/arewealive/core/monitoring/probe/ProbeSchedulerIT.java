@@ -99,7 +99,7 @@ class ProbeSchedulerIT {
                         return isSilent(service);
                     });
 
-            elapsed.addAndGet(ProbeScheduler.ABANDON_TIMEOUT.toNanos());
+            elapsed.addAndGet(Duration.ofSeconds(11).toNanos());
 
             await().atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(5))

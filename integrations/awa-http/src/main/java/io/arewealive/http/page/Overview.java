@@ -25,7 +25,9 @@ final class Overview {
                 .filter(problem -> problem.severity() != Severity.INFO)
                 .count();
         if (problems > 1) {
-            about.text(" · " + problems + " problems");
+            long notices = status.problems().size() - problems; // they are in the same list
+            about.text(" · " + problems + " problems"
+                    + (notices == 0 ? "" : " and " + notices + (notices == 1 ? " notice" : " notices")));
         }
         long voters = status.nodes().stream()
                 .filter(node ->

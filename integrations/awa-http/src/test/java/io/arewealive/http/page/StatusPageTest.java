@@ -48,6 +48,16 @@ class StatusPageTest {
     }
 
     @Test
+    void headerCountsEverythingThatTheListOfProblemsContains() {
+        var cluster = new FakeCluster(3);
+        for (Severity severity : List.of(Severity.CRITICAL, Severity.WARNING, Severity.INFO, Severity.INFO)) {
+            cluster.add(new Problem(severity, "service shop", "slow", ""));
+        }
+
+        assertContains(visibleText(cluster), "2 problems and 2 notices");
+    }
+
+    @Test
     void namesWorstProblemInTitle() {
         var cluster = new FakeCluster(3);
         cluster.add(new Problem(Severity.WARNING, "service shop", "degraded: 2 of 3 workers", ""));
