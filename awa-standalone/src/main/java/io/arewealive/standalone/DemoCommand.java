@@ -3,14 +3,17 @@ package io.arewealive.standalone;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.standalone.demo.DemoCluster;
 import io.arewealive.standalone.demo.DemoException;
+import io.arewealive.standalone.demo.DemoTask;
+import io.arewealive.standalone.demo.DemoTask.Report;
 import io.arewealive.standalone.demo.LaunchCommand;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
+import io.arewealive.status.Section;
 import io.arewealive.text.StatusTable;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,17 +22,19 @@ import picocli.CommandLine.Option;
 /** Demonstrates AWA with three real servers on this machine. */
 @Command(
         name = "demo",
-        description = "Start three servers on this machine and show their status.",
+        description = "Start three servers on this machine that share a task, and show their status.",
         footer = {
             "",
-            "On a terminal, the demo runs until Ctrl-C. With --once, or without a terminal, it kills one server,"
-                    + " shows the effect, and restarts it. All its files are removed at the end."
+            "On a terminal, the demo runs until Ctrl-C. With --once, or without a terminal, it kills the server"
+                    + " that runs the task, shows how another one continues, and restarts it. All its files are removed at the end."
         })
 final class DemoCommand implements Callable<Integer> {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration DETECTION_TIMEOUT = Duration.ofSeconds(20);
     private static final int SERVER_COUNT = 3;
+    private static final long FOLLOW_MILLIS = 200;
+    private static final String DEMO_TASK = "--demo-task";
 
     private final Shell shell;
 
@@ -75,53 +80,85 @@ final class DemoCommand implements Callable<Integer> {
         shell.say("Starting three servers on this machine: " + String.join(", ", names) + " ...");
         cluster.start(first, "--first");
         cluster.await(first, "the start of " + first, START_TIMEOUT, status -> isOnline(status, first));
+        // The first server is no candidate, so that its status page survives the kill.
         for (String name : names.subList(1, names.size())) {
-            cluster.start(name, "--join", cluster.address(first));
+            cluster.start(
+                    name,
+                    "--join",
+                    cluster.address(first),
+                    DEMO_TASK,
+                    cluster.task().file().toString());
         }
-        show(cluster.await(first, "all three online", START_TIMEOUT, DemoCommand::allOnline));
+        show(cluster.await(first, "three voters and two candidates for the task", START_TIMEOUT, DemoCommand::isReady));
         shell.say("Status page, while the demo runs: " + cluster.statusPage());
+    }
+
+    private Report announceTask(DemoCluster cluster) throws InterruptedException {
+        Report report = cluster.awaitReport(START_TIMEOUT, any -> true);
+        shell.say("");
+        shell.say(report.node() + " runs the task, which writes a report every second. The last one is number "
+                + report.number() + ".");
+        return report;
     }
 
     private void killAndRestart(DemoCluster cluster) throws InterruptedException {
         String viewer = cluster.names().get(0);
-        String victim = cluster.names().get(SERVER_COUNT - 1);
-        shell.say("");
+        String victim = announceTask(cluster).node();
         shell.say("kill -9 " + cluster.pid(victim) + ", the process of " + victim + " ...");
         long killed = System.nanoTime();
         cluster.kill(victim);
+        Report next =
+                cluster.awaitReport(DETECTION_TIMEOUT, report -> !report.node().equals(victim));
+        shell.say(continues(next) + ", " + seconds(killed) + " s after the kill.");
+        shell.say("");
         show(cluster.await(
                 viewer,
                 victim + " shown Offline",
                 DETECTION_TIMEOUT,
                 status -> state(status, victim) == NodeState.OFFLINE));
-        shell.say("Detected within " + seconds(killed) + " s.");
         shell.say("");
         shell.say("Starting " + victim + " again ...");
         long restarted = System.nanoTime();
-        cluster.start(victim);
-        show(cluster.await(viewer, "all three online again", START_TIMEOUT, DemoCommand::allOnline));
+        cluster.start(victim, DEMO_TASK, cluster.task().file().toString());
+        show(cluster.await(viewer, "all three online again", START_TIMEOUT, DemoCommand::isReady));
         shell.say("Back within " + seconds(restarted) + " s.");
     }
 
     private void awaitInterrupt(DemoCluster cluster) throws InterruptedException {
         String first = cluster.names().get(0);
-        String last = cluster.names().get(SERVER_COUNT - 1);
-        shell.say("");
+        String holder = announceTask(cluster).node();
         shell.say("Try in another terminal:");
         shell.say("  awa status --watch --data " + cluster.data(first));
-        shell.say("  kill -9 " + cluster.pid(last) + "      (the process of " + last + ")");
+        shell.say("  kill -9 " + cluster.pid(holder) + "      (the process of " + holder + ")");
         shell.say("  jconsole " + cluster.pid(first) + "     (MBeans, io.arewealive, Cluster)");
         shell.say("  " + cluster.snmpwalk());
         shell.say("Ctrl-C ends the demo and removes all its files.");
-        new CountDownLatch(1).await();
+        while (true) {
+            Thread.sleep(FOLLOW_MILLIS);
+            Optional<Report> last = cluster.task().last();
+            if (last.isPresent() && !last.get().node().equals(holder)) {
+                holder = last.get().node();
+                shell.say(continues(last.get()) + ".");
+            }
+        }
+    }
+
+    private static String continues(Report report) {
+        return report.node() + " continues the task with report " + report.number();
     }
 
     private void show(ClusterStatus status) {
         shell.print(StatusTable.lines(status, false, printing.usesColors(shell.terminal())));
     }
 
-    private static boolean allOnline(ClusterStatus status) {
-        return status.summary().online() == SERVER_COUNT
+    /** Returns whether the cluster survives the loss of any server, and the task that of its leader. */
+    private static boolean isReady(ClusterStatus status) {
+        return status.voters().size() == SERVER_COUNT
+                && status.sections().of(Section.LEADERSHIPS).stream()
+                        .anyMatch(each -> each.name().equals(DemoTask.NAME)
+                                && each.leader().isPresent()
+                                && each.candidates().size() == SERVER_COUNT - 1)
+                && status.summary().online() == SERVER_COUNT
                 && status.summary().total() == SERVER_COUNT
                 && status.quorum()
                 && status.nodes().stream().allMatch(node -> node.lag().orElse(0) == 0);
@@ -140,6 +177,6 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     private static String seconds(long sinceNanos) {
-        return String.format(java.util.Locale.ROOT, "%.1f", (System.nanoTime() - sinceNanos) / 1e9);
+        return String.format(java.util.Locale.ROOT, "%.2f", (System.nanoTime() - sinceNanos) / 1e9);
     }
 }

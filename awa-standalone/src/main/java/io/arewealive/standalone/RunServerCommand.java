@@ -8,6 +8,7 @@ import io.arewealive.config.ConfigException;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.node.Wording;
 import io.arewealive.node.Lifetime;
+import io.arewealive.standalone.demo.DemoTask;
 import io.arewealive.standalone.logging.ServerErr;
 import io.arewealive.standalone.logging.StderrLog;
 import io.arewealive.standalone.system.Installation;
@@ -94,6 +95,12 @@ final class RunServerCommand implements Callable<Integer> {
                     "Use only these options and the file of --config, and ignore the settings of this" + " machine.")
     private boolean onlyOptions;
 
+    @Option(
+            names = "--demo-task",
+            hidden = true,
+            description = "Be a candidate for the task of the demo, which writes this file.")
+    private @Nullable Path demoTask;
+
     RunServerCommand(Shell shell, StopTrigger stop) {
         this.shell = shell;
         this.stop = stop;
@@ -112,6 +119,9 @@ final class RunServerCommand implements Callable<Integer> {
         }
         try (var stderr = ServerErr.begin(shell.err())) {
             Awa awa = start();
+            if (demoTask != null) {
+                new DemoTask(demoTask).offer(awa);
+            }
             return new RunningServer(
                             stderr,
                             awa,

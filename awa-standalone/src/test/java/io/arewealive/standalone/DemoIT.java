@@ -2,6 +2,8 @@ package io.arewealive.standalone;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.proof.Processes;
@@ -13,6 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,22 +38,28 @@ class DemoIT {
     /** The CI also runs the demo by itself. */
     @Test
     @Tag("long")
-    void showsLossAndReturnOfNode() throws IOException {
+    void showsThatTaskContinuesAfterItsServerIsKilled() throws IOException {
         Files.writeString(home.resolve("awa.properties"), "awa.node.port=none\nawa.nonsense=1\n");
         try (var demo = demo(List.of(), "--once")) {
             Result result = demo.awaitEnd();
 
             assertEquals(0, result.code(), result.err());
-            List<String> words = result.out()
-                    .lines()
-                    .filter(line -> line.startsWith("db-"))
-                    .map(line -> line.contains(" Online ") ? "Online" : line.contains(" Offline ") ? "Offline" : line)
-                    .toList();
+            Matcher story = Pattern.compile(
+                            "(?s)(db-\\d) runs the task.*the process of \\1 .*(db-\\d) continues the task with report \\d+, [\\d.]+ s after the kill")
+                    .matcher(result.err());
+            assertTrue(story.find(), result.err());
+            assertNotEquals(story.group(1), story.group(2));
             assertEquals(
-                    List.of("Online", "Online", "Online", "Online", "Online", "Offline", "Online", "Online", "Online"),
-                    words,
+                    8,
+                    result.out()
+                            .lines()
+                            .filter(line -> line.matches("db-.* Online .*"))
+                            .count(),
                     result.out());
-            assertTrue(result.out().contains("awa node delete db-3"), "remedies are commands: " + result.out());
+            assertFalse(result.out().matches("(?s).*would stop all writes.*2 of 3 online.*"), result.out());
+            assertTrue(
+                    result.out().contains("awa node delete " + story.group(1)),
+                    "remedies are commands: " + result.out());
             assertTrue(result.err().contains("Status page, while the demo runs: http://127.0.0.1:"), result.err());
             assertNothingLeft(List.of());
         }

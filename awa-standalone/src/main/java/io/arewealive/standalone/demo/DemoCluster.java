@@ -26,6 +26,7 @@ public final class DemoCluster implements AutoCloseable {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
     private static final long POLL_MILLIS = 50;
+    private static final long REPORT_POLL_MILLIS = 10;
     private static final long STOP_MILLIS = 6_000;
     private static final String SNMP_PASSWORD = "are-we-alive";
 
@@ -35,7 +36,7 @@ public final class DemoCluster implements AutoCloseable {
     private final List<ServerProcess> processes = new ArrayList<>();
     private int httpPort;
     private int snmpPort;
-    private boolean closed;
+    private volatile boolean closed;
 
     private DemoCluster(Servers servers, LaunchCommand launch, Path directory) {
         this.servers = servers;
@@ -80,6 +81,26 @@ public final class DemoCluster implements AutoCloseable {
                         SNMP_PASSWORD,
                         "awa.snmp.users.demo.priv-password",
                         SNMP_PASSWORD));
+    }
+
+    /** Returns the task for which the servers compete. */
+    public DemoTask task() {
+        return new DemoTask(directory.resolve("reports"));
+    }
+
+    /** Waits for a report of the task that meets a condition. */
+    public DemoTask.Report awaitReport(Duration atMost, Predicate<DemoTask.Report> condition)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            requireOpen();
+            Optional<DemoTask.Report> report = task().last().filter(condition);
+            if (report.isPresent()) {
+                return report.get();
+            }
+            Thread.sleep(REPORT_POLL_MILLIS);
+        }
+        throw new DemoException("no server ran the task within " + atMost.toSeconds() + " s\n" + logs());
     }
 
     /** Returns the address of the status page. */
