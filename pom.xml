@@ -685,22 +685,6 @@
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <configuration>
-              <outputDirectory>${project.build.directory}/api/lib</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.jspecify</groupId>
-                  <artifactId>jspecify</artifactId>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </plugin>
-          <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
             <version>0.27.0</version>
@@ -718,6 +702,20 @@
               <parameter>
                 <skipPomModules>false</skipPomModules>
                 <onlyModified>true</onlyModified>
+                <excludes>
+                  <!-- Not API; docs/embedding.md lists what is. -->
+                  <exclude>io.arewealive.http.metrics</exclude>
+                  <exclude>io.arewealive.http.page</exclude>
+                  <exclude>io.arewealive.http.server</exclude>
+                  <exclude>io.arewealive.snmp.agent</exclude>
+                  <exclude>io.arewealive.snmp.mib</exclude>
+                  <exclude>io.arewealive.snmp.trap</exclude>
+                  <exclude>io.arewealive.snmp.tree</exclude>
+                  <!-- Has a default value, which japicmp does not see. -->
+                  <exclude>io.arewealive.spring.ClusterScheduled#lease()</exclude>
+                </excludes>
+                <!-- Supertypes from libraries. -->
+                <ignoreMissingClasses>true</ignoreMissingClasses>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                 <overrideCompatibilityChangeParameters>

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -27,10 +29,10 @@ class EarlierReleaseIT {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = "protocol-2")
+    @ValueSource(strings = {"protocol-2", "protocol-8"})
     void opensDataDirectoryOfEarlierRelease(String release) throws Exception {
         try (Box box = new Box(home, "db-1")) {
-            unpack(release, box.data());
+            unpack(release, "data.zip", box.data());
             Files.writeString(box.directory().resolve("awa.properties"), "awa.cluster=orders\n");
             box.start().awaitServing();
 
@@ -49,7 +51,7 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "protocol-2")
+    @ValueSource(strings = {"protocol-2", "protocol-8"})
     void restoresBackupOfEarlierRelease(String release) throws Exception {
         try (Box box = new Box(home, "db-1")) {
             Path backup = box.directory().resolve("orders.backup");
@@ -67,7 +69,7 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "protocol-2")
+    @ValueSource(strings = {"protocol-2", "protocol-8"})
     void acceptsSettingsOfEarlierRelease(String release) throws Exception {
         Path file = Files.write(home.resolve("all.properties"), stored(release, "settings.properties"));
 
@@ -78,29 +80,69 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "protocol-2")
+    @ValueSource(strings = {"protocol-2", "protocol-8"})
     void runsProgramCompiledWithEarlierRelease(String release) throws Exception {
-        Files.write(home.resolve("Program.class"), stored(release, "Program.class"));
+        assertHas(run(release, "Program", Integer.toString(Ports.free())), "all as before");
+    }
 
-        Box.Result ran = Launcher.run(
-                home,
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        home + ":" + System.getProperty("java.class.path"),
-                        "Program",
-                        Integer.toString(Ports.free())));
+    @ParameterizedTest
+    @ValueSource(strings = "protocol-8")
+    void runsPackageAndServesClientOfEarlierRelease(String release) throws Exception {
+        String port = Integer.toString(Ports.free());
+        try (Box box = new Box(home, "db-1")) {
+            unpack(release, "data.zip", box.data());
+            MarkerPackage.configure(box, home, """
+                    awa.cluster=orders
+                    awa.security.allow-readable-secrets=true
+                    awa.jmx.users.alice.password=as-it-was-before
+                    awa.jmx.users.alice.role=operator
+                    awa.jmx.port=""" + port);
+            Files.write(home.resolve("packages/disk.properties"), stored(release, "disk.properties"));
+            box.start().awaitServing();
 
+            new MarkerPackage(home, "disk").awaitState(box, "running on db-1");
+            assertHas(run(release, "Client", "127.0.0.1:" + port, "alice", "as-it-was-before"), "all as before");
+            assertHas(box.awa("kv", "get", "client"), "was here");
+        }
+    }
+
+    /** The first instance returns with its data directory. The second one has only the table. */
+    @ParameterizedTest
+    @CsvSource({"protocol-8, web-1, web-1", "protocol-8, web-2, none"})
+    void continuesWithDiscoveryTableOfEarlierRelease(String release, String instance, String value) throws Exception {
+        unpack(release, "instance.zip", home);
+        long formerToken = token(Files.readString(home.resolve("output")));
+
+        Box.Result ran = run(release, "Instance", instance, Integer.toString(Ports.free()));
+
+        assertHas(ran, "value " + value);
+        assertTrue(token(ran.out()) > formerToken, ran::toString);
+    }
+
+    private static long token(String output) {
+        return Long.parseLong(output.replaceFirst("(?sm).*^token (\\d+)$.*", "$1"));
+    }
+
+    private Box.Result run(String release, String program, String... arguments) throws IOException {
+        Files.write(home.resolve(program + ".class"), stored(release, program + ".class"));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                home + ":" + System.getProperty("java.class.path"),
+                program));
+        command.addAll(List.of(arguments));
+        Box.Result ran = Launcher.run(home, command);
         assertEquals(0, ran.code(), ran::toString);
-        assertHas(ran, "all as before");
+        return ran;
     }
 
     private static void assertHas(Box.Result result, String text) {
         assertTrue(result.out().contains(text), () -> text + " is missing: " + result);
     }
 
-    private static void unpack(String release, Path to) throws IOException {
-        try (var zip = new ZipInputStream(open(release, "data.zip"))) {
+    private static void unpack(String release, String archive, Path to) throws IOException {
+        try (var zip = new ZipInputStream(open(release, archive))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = to.resolve(entry.getName()).normalize();
                 if (entry.isDirectory()) {
