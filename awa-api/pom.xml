@@ -26,18 +26,18 @@
         <executions>
           <execution>
             <!-- For the tests of other modules. -->
-            <id>proof</id>
+            <id>testkit</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <archive>
                 <manifestEntries>
-                  <Automatic-Module-Name>io.arewealive.proof</Automatic-Module-Name>
+                  <Automatic-Module-Name>io.arewealive.testkit</Automatic-Module-Name>
                 </manifestEntries>
               </archive>
               <includes>
-                <include>io/arewealive/proof/*</include>
+                <include>io/arewealive/testkit/*</include>
                 <include>junit-platform.properties</include>
                 <include>META-INF/services/*</include>
               </includes>

@@ -141,7 +141,7 @@
   <profiles>
     <profile>
       <!-- What tests of several modules use. With -Dmaven.test.skip, as ./awa builds, nobody makes it and nobody needs it. -->
-      <id>proof</id>
+      <id>testkit</id>
       <activation>
         <property>
           <name>!maven.test.skip</name>

@@ -92,7 +92,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Servers with ports of their own (io.arewealive.proof.Ports): mostly they wait for each other. -->
+          <!-- Servers with ports of their own (io.arewealive.testkit.Ports): mostly they wait for each other. -->
           <forkCount>${awa.tests.server-forks}</forkCount>
         </configuration>
       </plugin>
@@ -165,8 +165,8 @@
 
   <profiles>
     <profile>
-      <!-- The checker of histories. With -Dmaven.test.skip, as ./awa builds, nobody makes it and nobody needs it. -->
-      <id>proof</id>
+      <!-- Fixtures of other modules. A build with -Dmaven.test.skip, as that of ./awa, does not create them. -->
+      <id>testkit</id>
       <activation>
         <property>
           <name>!maven.test.skip</name>

@@ -56,18 +56,18 @@
         <executions>
           <execution>
             <!-- The clients, for the tests of the launcher. -->
-            <id>proof</id>
+            <id>testkit</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <archive>
                 <manifestEntries>
-                  <Automatic-Module-Name>io.arewealive.http.proof</Automatic-Module-Name>
+                  <Automatic-Module-Name>io.arewealive.http.testkit</Automatic-Module-Name>
                 </manifestEntries>
               </archive>
               <includes>
-                <include>io/arewealive/http/proof/*</include>
+                <include>io/arewealive/http/testkit/*</include>
               </includes>
             </configuration>
           </execution>
@@ -79,7 +79,7 @@
   <profiles>
     <profile>
       <!-- Shared test classes. With -Dmaven.test.skip they are neither built nor needed. -->
-      <id>proof</id>
+      <id>testkit</id>
       <activation>
         <property>
           <name>!maven.test.skip</name>

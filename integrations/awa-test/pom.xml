@@ -29,7 +29,7 @@
   <profiles>
     <profile>
       <!-- Shared test classes. With -Dmaven.test.skip they are neither built nor needed. -->
-      <id>proof</id>
+      <id>testkit</id>
       <activation>
         <property>
           <name>!maven.test.skip</name>

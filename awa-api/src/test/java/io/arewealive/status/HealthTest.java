@@ -1,11 +1,11 @@
 package io.arewealive.status;
 
-import static io.arewealive.proof.Statuses.cluster;
-import static io.arewealive.proof.Statuses.node;
+import static io.arewealive.testkit.Statuses.cluster;
+import static io.arewealive.testkit.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.node.Lifetime;
-import io.arewealive.proof.Statuses;
+import io.arewealive.testkit.Statuses;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

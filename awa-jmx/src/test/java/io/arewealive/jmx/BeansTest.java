@@ -11,7 +11,7 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeEdit;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
-import io.arewealive.proof.Examples;
+import io.arewealive.testkit.Examples;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

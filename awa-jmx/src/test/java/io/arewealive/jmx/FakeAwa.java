@@ -34,7 +34,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.node.NodeTable;
 import io.arewealive.node.Votes;
 import io.arewealive.part.Registration;
-import io.arewealive.proof.Examples;
+import io.arewealive.testkit.Examples;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.proof.Examples;
+import io.arewealive.testkit.Examples;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Role;
 import io.arewealive.status.Section;

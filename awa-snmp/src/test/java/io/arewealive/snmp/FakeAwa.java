@@ -18,7 +18,7 @@ import io.arewealive.node.NodeChange;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.NodeTable;
 import io.arewealive.node.Votes;
-import io.arewealive.proof.Examples;
+import io.arewealive.testkit.Examples;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;

@@ -2,7 +2,7 @@ package io.arewealive.standalone;
 
 import static org.awaitility.Awaitility.await;
 
-import io.arewealive.standalone.proof.Launcher;
+import io.arewealive.standalone.e2e.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.arewealive.standalone;
 
-import static io.arewealive.proof.Statuses.cluster;
-import static io.arewealive.proof.Statuses.leadership;
-import static io.arewealive.proof.Statuses.node;
-import static io.arewealive.proof.Statuses.vacantLeadership;
+import static io.arewealive.testkit.Statuses.cluster;
+import static io.arewealive.testkit.Statuses.leadership;
+import static io.arewealive.testkit.Statuses.node;
+import static io.arewealive.testkit.Statuses.vacantLeadership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.proof.Processes;
+import io.arewealive.testkit.Processes;
 import io.arewealive.standalone.AwaProcess.Result;
 import java.io.IOException;
 import java.nio.file.Files;

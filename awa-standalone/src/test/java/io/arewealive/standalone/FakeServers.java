@@ -12,7 +12,7 @@ import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
 import io.arewealive.node.NodeTable;
-import io.arewealive.proof.Statuses;
+import io.arewealive.testkit.Statuses;
 import io.arewealive.standalone.control.Access;
 import io.arewealive.standalone.control.Servers;
 import io.arewealive.status.ClusterStatus;

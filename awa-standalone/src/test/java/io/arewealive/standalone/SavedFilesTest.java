@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.check.CheckTerms;
 import io.arewealive.core.monitoring.check.CheckDefinition;
-import io.arewealive.proof.SavedAs;
+import io.arewealive.testkit.SavedAs;
 import io.arewealive.standalone.clustd.ClustdFile;
 import java.io.IOException;
 import java.io.OutputStream;

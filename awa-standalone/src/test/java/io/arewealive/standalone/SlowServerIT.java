@@ -8,7 +8,7 @@ import io.arewealive.core.consensus.step.StatusCodec;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
-import io.arewealive.proof.Statuses;
+import io.arewealive.testkit.Statuses;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import java.io.DataInputStream;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.node.NodeId;
-import io.arewealive.proof.RandomInput;
+import io.arewealive.testkit.RandomInput;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

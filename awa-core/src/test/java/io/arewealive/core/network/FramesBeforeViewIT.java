@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.StartException;
 import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.node.NodeId;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.node.NodeId;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -2,7 +2,7 @@ package io.arewealive.core.network;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.node.NodeId;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

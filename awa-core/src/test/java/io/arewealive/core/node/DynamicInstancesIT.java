@@ -18,7 +18,7 @@ import io.arewealive.failover.ClusterLock;
 import io.arewealive.kv.KvValue;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -7,7 +7,7 @@ import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
 import io.arewealive.command.Outcome;
 import io.arewealive.kv.KvValue;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;

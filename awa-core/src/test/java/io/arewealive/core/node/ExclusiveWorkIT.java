@@ -15,7 +15,7 @@ import io.arewealive.failover.Failover;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.kv.ReadException;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;

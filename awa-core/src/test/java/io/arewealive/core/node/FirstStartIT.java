@@ -9,7 +9,7 @@ import io.arewealive.AwaProvider;
 import io.arewealive.StartException;
 import io.arewealive.core.settings.ConfigLoader;
 import io.arewealive.core.settings.Sources;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -11,7 +11,7 @@ import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
 import io.arewealive.kv.KvValue;
 import io.arewealive.part.Registration;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

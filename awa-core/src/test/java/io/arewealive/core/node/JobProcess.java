@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.failover.Schedule;
-import io.arewealive.proof.LoopbackOnly;
+import io.arewealive.testkit.LoopbackOnly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

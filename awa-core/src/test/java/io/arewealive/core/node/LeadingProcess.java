@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
-import io.arewealive.proof.LoopbackOnly;
+import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import java.io.BufferedReader;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.command.Outcome;
-import io.arewealive.proof.Jdks;
-import io.arewealive.proof.LoopbackOnly;
+import io.arewealive.testkit.Jdks;
+import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.status.NodeState;
 import java.io.File;
 import java.io.IOException;

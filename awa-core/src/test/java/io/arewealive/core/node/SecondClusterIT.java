@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -15,7 +15,7 @@ import io.arewealive.heartbeat.Service;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.part.Registration;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import io.arewealive.status.Section;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -3,7 +3,7 @@ package io.arewealive.core.node;
 import io.arewealive.core.network.Outsider;
 import io.arewealive.core.security.Init;
 import io.arewealive.core.security.InitRequest;
-import io.arewealive.proof.Keytool;
+import io.arewealive.testkit.Keytool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvListener;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import java.nio.file.Path;

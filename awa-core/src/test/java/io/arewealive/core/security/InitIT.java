@@ -10,7 +10,7 @@ import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
 import io.arewealive.StartException;
 import io.arewealive.config.ConfigException;
-import io.arewealive.proof.Keytool;
+import io.arewealive.testkit.Keytool;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.arewealive.core.security;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.proof.SavedAs;
+import io.arewealive.testkit.SavedAs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.arewealive.core.security;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.arewealive.proof.Keytool;
+import io.arewealive.testkit.Keytool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,7 +2,7 @@ package io.arewealive.core.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.proof.SavedAs;
+import io.arewealive.testkit.SavedAs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.Serial;

@@ -12,7 +12,7 @@ import io.arewealive.Awa;
 import io.arewealive.core.settings.DriverSettings;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.Takeover;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.nio.file.Path;

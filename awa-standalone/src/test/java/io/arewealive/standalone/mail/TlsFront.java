@@ -3,7 +3,7 @@ package io.arewealive.standalone.mail;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.proof.Keytool;
+import io.arewealive.testkit.Keytool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

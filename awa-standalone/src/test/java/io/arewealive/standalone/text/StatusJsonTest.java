@@ -1,10 +1,10 @@
 package io.arewealive.standalone.text;
 
-import static io.arewealive.proof.Statuses.cluster;
-import static io.arewealive.proof.Statuses.node;
+import static io.arewealive.testkit.Statuses.cluster;
+import static io.arewealive.testkit.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.proof.Statuses;
+import io.arewealive.testkit.Statuses;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;

@@ -1,13 +1,13 @@
 package io.arewealive.standalone.text;
 
-import static io.arewealive.proof.Statuses.cluster;
-import static io.arewealive.proof.Statuses.node;
+import static io.arewealive.testkit.Statuses.cluster;
+import static io.arewealive.testkit.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.node.Lifetime;
-import io.arewealive.proof.Statuses;
+import io.arewealive.testkit.Statuses;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;

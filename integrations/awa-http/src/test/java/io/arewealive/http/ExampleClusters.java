@@ -7,7 +7,7 @@ import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.proof.Examples;
+import io.arewealive.testkit.Examples;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;

@@ -11,7 +11,7 @@ import io.arewealive.log.LogMember;
 import io.arewealive.log.LogStatus;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Votes;
-import io.arewealive.proof.Statuses;
+import io.arewealive.testkit.Statuses;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
-import io.arewealive.proof.Examples;
+import io.arewealive.testkit.Examples;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.LocalState.Phase;
 import io.arewealive.status.NodeState;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.failover.ClusterLock;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

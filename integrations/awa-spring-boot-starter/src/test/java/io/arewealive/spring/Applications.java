@@ -1,6 +1,6 @@
 package io.arewealive.spring;
 
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

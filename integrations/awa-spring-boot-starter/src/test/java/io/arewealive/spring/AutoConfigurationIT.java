@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
 import io.arewealive.config.Setting;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.OutputStream;

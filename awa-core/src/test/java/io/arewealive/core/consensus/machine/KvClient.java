@@ -6,7 +6,7 @@ import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Operator;
 import io.arewealive.kv.Reading;
-import io.arewealive.proof.History;
+import io.arewealive.testkit.History;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class KvClient extends KvCaller {
     }
 
     static String key(int which) {
-        return "proof/key-" + which % KEYS;
+        return "history/key-" + which % KEYS;
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Reading;
-import io.arewealive.proof.Revisions;
+import io.arewealive.testkit.Revisions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

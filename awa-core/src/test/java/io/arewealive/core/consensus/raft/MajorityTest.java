@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.node.NodeId;
-import io.arewealive.proof.RandomInput;
+import io.arewealive.testkit.RandomInput;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

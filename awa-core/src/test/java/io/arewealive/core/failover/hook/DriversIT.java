@@ -12,7 +12,7 @@ import io.arewealive.AwaBuilder;
 import io.arewealive.config.ConfigException;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.DriverStatus.DriverState;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import io.arewealive.status.Section;
 import java.io.IOException;
 import java.net.InetAddress;

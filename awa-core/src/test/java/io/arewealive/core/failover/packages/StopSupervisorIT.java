@@ -11,7 +11,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import io.arewealive.core.process.guard.ShellFinder;
-import io.arewealive.proof.Processes;
+import io.arewealive.testkit.Processes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

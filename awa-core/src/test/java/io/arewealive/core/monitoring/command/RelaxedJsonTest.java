@@ -3,7 +3,7 @@ package io.arewealive.core.monitoring.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.arewealive.proof.RandomInput;
+import io.arewealive.testkit.RandomInput;
 import jakarta.json.JsonException;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;

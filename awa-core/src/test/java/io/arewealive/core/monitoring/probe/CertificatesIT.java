@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.proof.Keytool;
+import io.arewealive.testkit.Keytool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -14,7 +14,7 @@ import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.proof.Ports;
+import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.arewealive.core.storage.database;
 
-import io.arewealive.proof.Postgres;
-import io.arewealive.proof.StartedDatabase;
+import io.arewealive.testkit.Postgres;
+import io.arewealive.testkit.StartedDatabase;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class PostgresStoreIT extends ServerStoreContract {

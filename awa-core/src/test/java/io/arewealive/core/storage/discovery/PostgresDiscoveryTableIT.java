@@ -1,7 +1,7 @@
 package io.arewealive.core.storage.discovery;
 
-import io.arewealive.proof.Postgres;
-import io.arewealive.proof.StartedDatabase;
+import io.arewealive.testkit.Postgres;
+import io.arewealive.testkit.StartedDatabase;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.extension.RegisterExtension;

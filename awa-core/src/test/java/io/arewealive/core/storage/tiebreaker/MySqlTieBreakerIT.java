@@ -1,7 +1,7 @@
 package io.arewealive.core.storage.tiebreaker;
 
-import io.arewealive.proof.MySql;
-import io.arewealive.proof.StartedDatabase;
+import io.arewealive.testkit.MySql;
+import io.arewealive.testkit.StartedDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

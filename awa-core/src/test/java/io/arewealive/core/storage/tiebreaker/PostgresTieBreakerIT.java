@@ -2,8 +2,8 @@ package io.arewealive.core.storage.tiebreaker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.proof.Postgres;
-import io.arewealive.proof.StartedDatabase;
+import io.arewealive.testkit.Postgres;
+import io.arewealive.testkit.StartedDatabase;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.proof.DatabaseServer;
+import io.arewealive.testkit.DatabaseServer;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.http.ExampleClusters;
 import io.arewealive.http.FakeCluster;
-import io.arewealive.http.proof.Programs;
+import io.arewealive.http.testkit.Programs;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.http.ExampleClusters;
 import io.arewealive.http.FakeCluster;
-import io.arewealive.proof.Examples;
+import io.arewealive.testkit.Examples;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.LocalState.Phase;
 import io.arewealive.status.NodeState;

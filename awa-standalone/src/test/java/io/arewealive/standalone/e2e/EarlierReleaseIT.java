@@ -1,0 +1,168 @@
+package io.arewealive.standalone.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.testkit.Ports;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Opens the complete data of an earlier release, accepts its settings, and runs a program that was compiled with it. The files of each
+ * release were written once, by {@code src/test/resources/earlier/make}, and are never changed.
+ */
+class EarlierReleaseIT {
+
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol-2", "protocol-8"})
+    void opensDataDirectoryOfEarlierRelease(String release) throws Exception {
+        try (Box box = new Box(home, "db-1")) {
+            unpack(release, "data.zip", box.data());
+            Files.writeString(box.directory().resolve("awa.properties"), "awa.cluster=orders\n");
+            box.start().awaitServing();
+
+            assertEquals(
+                    List.of("1", "2", "3", "4"),
+                    box.awa("kv", "list", "jobs").out().lines().toList());
+            assertHas(box.awa("kv", "get", "jobs/2"), "größer als 2");
+            assertHas(box.awa("kv", "get", "jobs/4"), "after the backup");
+            assertHas(box.awa("node", "list"), "db-2");
+            assertFalse(box.awa("node", "list").out().contains("db-3"));
+            assertHas(box.awa("changes"), "db-3");
+            assertHas(box.awa("events"), "db-1 is the master");
+            assertHas(box.awa("config", "show"), "awa.profile=fast");
+            assertHas(box.awa("check", "list"), "disk");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol-2", "protocol-8"})
+    void restoresBackupOfEarlierRelease(String release) throws Exception {
+        try (Box box = new Box(home, "db-1")) {
+            Path backup = box.directory().resolve("orders.backup");
+            Files.write(backup, stored(release, "orders.backup"));
+            Files.writeString(box.directory().resolve("awa.properties"), "awa.cluster=orders\n");
+
+            Box.Result restored = box.awa("restore", backup.toString());
+            assertEquals(0, restored.code(), restored::toString);
+            box.start().awaitServing();
+
+            assertHas(box.awa("kv", "get", "jobs/3"), "größer als 3");
+            assertHas(box.awa("node", "list"), "db-2");
+            assertHas(box.awa("config", "show"), "awa.profile=fast");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol-2", "protocol-8"})
+    void acceptsSettingsOfEarlierRelease(String release) throws Exception {
+        Path file = Files.write(home.resolve("all.properties"), stored(release, "settings.properties"));
+
+        Box.Result checked = Launcher.run(home, Launcher.command("config", "check", "--config", file.toString()));
+
+        assertEquals(0, checked.code(), checked::toString);
+        assertFalse(checked.toString().contains("unknown"), checked::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"protocol-2", "protocol-8"})
+    void runsProgramCompiledWithEarlierRelease(String release) throws Exception {
+        assertHas(run(release, "Program", Integer.toString(Ports.free())), "all as before");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "protocol-8")
+    void runsPackageAndServesClientOfEarlierRelease(String release) throws Exception {
+        String port = Integer.toString(Ports.free());
+        try (Box box = new Box(home, "db-1")) {
+            unpack(release, "data.zip", box.data());
+            MarkerPackage.configure(box, home, """
+                    awa.cluster=orders
+                    awa.security.allow-readable-secrets=true
+                    awa.jmx.users.alice.password=as-it-was-before
+                    awa.jmx.users.alice.role=operator
+                    awa.jmx.port=""" + port);
+            Files.write(home.resolve("packages/disk.properties"), stored(release, "disk.properties"));
+            box.start().awaitServing();
+
+            new MarkerPackage(home, "disk").awaitState(box, "running on db-1");
+            assertHas(run(release, "Client", "127.0.0.1:" + port, "alice", "as-it-was-before"), "all as before");
+            assertHas(box.awa("kv", "get", "client"), "was here");
+        }
+    }
+
+    /** The first instance returns with its data directory. The second one has only the table. */
+    @ParameterizedTest
+    @CsvSource({"protocol-8, web-1, web-1", "protocol-8, web-2, none"})
+    void continuesWithDiscoveryTableOfEarlierRelease(String release, String instance, String value) throws Exception {
+        unpack(release, "instance.zip", home);
+        long formerToken = token(Files.readString(home.resolve("output")));
+
+        Box.Result ran = run(release, "Instance", instance, Integer.toString(Ports.free()));
+
+        assertHas(ran, "value " + value);
+        assertTrue(token(ran.out()) > formerToken, ran::toString);
+    }
+
+    private static long token(String output) {
+        return Long.parseLong(output.replaceFirst("(?sm).*^token (\\d+)$.*", "$1"));
+    }
+
+    private Box.Result run(String release, String program, String... arguments) throws IOException {
+        Files.write(home.resolve(program + ".class"), stored(release, program + ".class"));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                home + ":" + System.getProperty("java.class.path"),
+                program));
+        command.addAll(List.of(arguments));
+        Box.Result ran = Launcher.run(home, command);
+        assertEquals(0, ran.code(), ran::toString);
+        return ran;
+    }
+
+    private static void assertHas(Box.Result result, String text) {
+        assertTrue(result.out().contains(text), () -> text + " is missing: " + result);
+    }
+
+    private static void unpack(String release, String archive, Path to) throws IOException {
+        try (var zip = new ZipInputStream(open(release, archive))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path file = to.resolve(entry.getName()).normalize();
+                if (entry.isDirectory()) {
+                    Files.createDirectories(file);
+                } else {
+                    Files.createDirectories(file.getParent());
+                    Files.copy(zip, file);
+                }
+            }
+        }
+    }
+
+    private static byte[] stored(String release, String file) throws IOException {
+        try (InputStream in = open(release, file)) {
+            return in.readAllBytes();
+        }
+    }
+
+    private static InputStream open(String release, String file) {
+        return Objects.requireNonNull(
+                EarlierReleaseIT.class.getResourceAsStream("/earlier/" + release + "/" + file), file);
+    }
+}

@@ -1,0 +1,96 @@
+package io.arewealive.standalone.e2e;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.Awa;
+import io.arewealive.testkit.LoopbackOnly;
+import io.arewealive.testkit.Ports;
+import io.arewealive.standalone.QuickCommands;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs commands on a host that has only a service with an embedded node. */
+@Tag("A17")
+class EmbeddedCommandsIT {
+
+    @TempDir
+    private Path home;
+
+    /** The service. It ends when the test closes its standard input. */
+    public static void main(String[] args) throws IOException {
+        try (Awa awa = Awa.builder()
+                .cluster("orders")
+                .name("web-1")
+                .data(Path.of(args[0]))
+                .set("awa.node.port", args[1])
+                .set("awa.first", "true")
+                .set("awa.store", "none")
+                .start()) {
+            int unused = System.in.read();
+            awa.keyValue();
+        }
+    }
+
+    @Test
+    void commandsFindEmbeddedNodeByDataDirectory() throws Exception {
+        List<String> command = LoopbackOnly.confine(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx96m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                EmbeddedCommandsIT.class.getName(),
+                data().toString(),
+                Integer.toString(Ports.free())));
+        Process service = Launcher.builder(home, command)
+                .redirectInput(ProcessBuilder.Redirect.PIPE)
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve("log").toFile())
+                .start();
+        try {
+            await("the service responds")
+                    .atMost(Box.LONGEST)
+                    .until(() -> awa("kv", "set", "colour", "green").code() == 0);
+
+            assertEquals("green\n", awa("kv", "get", "colour").out());
+            for (String line : List.of(
+                    "status", "events", "changes", "node list", "member list", "package status", "log status")) {
+                var result = awa(line.split(" ", -1));
+                assertTrue(result.code() <= 1, () -> line + ": " + result);
+            }
+            assertTrue(awa("status").out().contains("web-1"));
+            assertEquals(
+                    0,
+                    Launcher.run(
+                                    home,
+                                    Launcher.command(
+                                            "backup", home.resolve("saved").toString(), "--data", data().toString()))
+                            .code());
+        } finally {
+            service.getOutputStream().close();
+            service.waitFor();
+        }
+        assertTrue(
+                awa("kv", "get", "colour").err().contains("no server runs with the data directory"),
+                "the service has ended");
+    }
+
+    private Path data() {
+        return home.resolve("data");
+    }
+
+    private Box.Result awa(String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--data", data().toString()));
+        var run = QuickCommands.run(home, all.toArray(String[]::new));
+        return new Box.Result(run.code(), run.out(), run.err());
+    }
+}

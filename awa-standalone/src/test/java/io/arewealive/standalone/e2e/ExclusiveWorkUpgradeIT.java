@@ -1,0 +1,168 @@
+package io.arewealive.standalone.e2e;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.testkit.LoopbackOnly;
+import io.arewealive.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Upgrades three nodes one after the other, from the last release without presences of packages and leases of runs. */
+@Tag("long")
+@Timeout(900)
+class ExclusiveWorkUpgradeIT {
+    private static final String COMMIT = "bd1f8b54";
+
+    /** Each run takes longer than the interval, so one is almost always in progress. A lock of the kernel shows an overlap. */
+    private static final String JOB = """
+            import io.arewealive.Awa;
+            import io.arewealive.failover.Schedule;
+            import java.io.*;
+            import java.time.Duration;
+
+            class Job {
+                public static void main(String... args) throws Exception {
+                    var out = new PrintStream(new FileOutputStream("runs", true), true);
+                    try (Awa awa = Awa.builder().name(args[0]).set("awa.node.port", args[1]).set("awa.store", "none")
+                            .bootstrap(args[2].split(",")).start()) {
+                        awa.failover().schedule("job", Schedule.every(Duration.ofSeconds(1)), due -> {
+                            try (var file = new FileOutputStream("lock")) {
+                                out.print((file.getChannel().tryLock() == null ? "overlap " : "run ") + due + "\\n");
+                                Thread.sleep(1_500);
+                            }
+                        });
+                        while (awa.status().summary().online() < 3 || awa.status().voters().size() < 3) {
+                            Thread.sleep(50);
+                        }
+                        out.print("ready\\n");
+                        System.in.read();
+                    }
+                }
+            }
+            """;
+
+    @TempDir
+    private static Path releases;
+
+    private static EarlierRelease earlier;
+
+    @TempDir
+    private Path home;
+
+    @BeforeAll
+    static void build() throws Exception {
+        earlier = EarlierRelease.build(COMMIT, releases);
+    }
+
+    /** Each server runs the package when it ends, and the package moves between the versions in both directions. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void packageNeitherRunsTwiceNorIsLost(boolean kill) throws Exception {
+        var disk = new MarkerPackage(home, "disk");
+        try (var servers = new Boxes(Stream.of("db-1", "db-2", "db-3")
+                .map(name -> new Box(home, name))
+                .toList())) {
+            for (Box box : servers.boxes()) {
+                MarkerPackage.configure(box, home, "");
+                earlier.start(box, servers.box(1));
+            }
+            servers.awaitAllOnline();
+            assertEquals(
+                    0,
+                    earlier.awa(servers.box(1), "package", "init", disk.write()).code());
+            disk.awaitState(servers.box(1), "running .*");
+
+            for (Box next : servers.boxes()) {
+                move(next);
+                if (kill) {
+                    next.kill9();
+                } else {
+                    assertEquals(0, next.stop());
+                }
+                disk.awaitState(
+                        servers.box(next.equals(servers.box(1)) ? 2 : 1), "running on (?!" + next.name() + ").*");
+                servers.restore();
+                move(next);
+            }
+
+            assertEquals(List.of(), disk.calls("twice|fence .*"));
+            assertTrue(disk.has("on.db-3"));
+            servers.box(1).awaitHealthy();
+        }
+    }
+
+    private static void move(Box to) {
+        Box.Result moved = to.awa("package", "move", "disk", to.name(), "--once");
+        assertEquals(0, moved.code(), moved::toString);
+    }
+
+    @Test
+    void jobNeitherRunsTwiceNorIsLost() throws Exception {
+        Files.writeString(home.resolve("Job.java"), JOB);
+        Files.writeString(home.resolve("runs"), "");
+        List<Integer> ports = Stream.generate(Ports::free).limit(3).toList();
+        List<Process> processes = new ArrayList<>();
+        try {
+            for (int port : ports) {
+                processes.add(startJob(earlier.classPath(), port, ports));
+            }
+            for (int i = 0; i < ports.size(); i++) {
+                awaitRuns(processes.size());
+                processes.get(i).getOutputStream().close();
+                assertTrue(processes.get(i).waitFor(1, TimeUnit.MINUTES));
+                processes.add(startJob(System.getProperty("java.class.path"), ports.get(i), ports));
+            }
+            awaitRuns(processes.size());
+
+            List<String> runs = lines("run ");
+            assertEquals(runs.stream().distinct().sorted().toList(), runs);
+            assertEquals(List.of(), lines("overlap "));
+        } finally {
+            for (Process process : processes) {
+                process.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    private void awaitRuns(int starts) throws IOException {
+        await().atMost(Box.LONGEST).until(() -> lines("ready").size() == starts);
+        int before = lines("run ").size();
+        await().atMost(Box.LONGEST).until(() -> lines("run ").size() >= before + 6);
+    }
+
+    private List<String> lines(String prefix) throws IOException {
+        return Files.readAllLines(home.resolve("runs")).stream()
+                .filter(line -> line.startsWith(prefix))
+                .toList();
+    }
+
+    private Process startJob(String classPath, int port, List<Integer> ports) throws IOException {
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(LoopbackOnly.javaOptions());
+        command.addAll(List.of(
+                "-XX:TieredStopAtLevel=1", "-cp", classPath, "Job.java", "web-" + port, Integer.toString(port)));
+        command.add(ports.stream().map(each -> "127.0.0.1:" + each).collect(Collectors.joining(",")));
+        return new ProcessBuilder(command)
+                .directory(home.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        home.resolve(port + ".log").toFile()))
+                .start();
+    }
+}

@@ -1,0 +1,109 @@
+package io.arewealive.standalone.e2e;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.Awa;
+import io.arewealive.failover.Leadership;
+import io.arewealive.testkit.Ports;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shows the leadership of two services to an operator, at a server of the same cluster. */
+class LeadershipsIT {
+
+    private static final String REMEDY = "a new one is created: ";
+
+    @TempDir
+    private Path home;
+
+    @Test
+    @Tag("C2")
+    @Tag("C8")
+    void showsLeaderWithReasonsAndRepairsUnreadableRecord() {
+        try (Box server = new Box(home, "db-1").withoutDatabase()) {
+            server.start("--first").awaitServing();
+            try (Awa first = join(server, "web-1");
+                    Awa second = join(server, "web-2")) {
+                Leadership leadership = first.failover().leadership("report");
+                JsonObject before = awaitShown(server, shown -> isLeader(shown, "web-1"));
+                second.failover().leadership("report");
+                awaitShown(server, shown -> shown.getJsonArray("candidates").size() == 2);
+
+                leadership.close();
+
+                JsonObject after = awaitShown(server, shown -> isLeader(shown, "web-2"));
+                assertTrue(after.getInt("token") > before.getInt("token"), before + " " + after);
+                assertEquals(
+                        List.of("web-1 leads report", "web-2 leads report, after web-1"),
+                        after.getJsonArray("events").getValuesAs(JsonObject.class).stream()
+                                .map(event -> event.getString("message"))
+                                .toList());
+                assertTrue(
+                        after.getJsonArray("why").toString().contains("web-1 held it: it resigned"), after::toString);
+
+                assertEquals(
+                        0,
+                        server.awa("kv", "set", "--force", "awa/leadership/report", "?")
+                                .code());
+                String remedy = awaitRemedy(server);
+                assertEquals(
+                        0,
+                        server.awa(remedy.substring("awa ".length()).split(" ")).code(),
+                        remedy);
+                awaitShown(server, shown -> isLeader(shown, "web-2") && shown.getInt("token") > after.getInt("token"));
+            }
+        }
+    }
+
+    private static boolean isLeader(JsonObject shown, String node) {
+        return shown.get("leader").equals(Json.createValue(node));
+    }
+
+    private static JsonObject awaitShown(Box server, Predicate<JsonObject> wanted) {
+        return await("awa leadership show report")
+                .atMost(Box.LONGEST)
+                .until(
+                        () -> {
+                            Box.Result run = server.awa("leadership", "show", "report", "--json");
+                            String json = run.out().isEmpty() ? "{\"leader\":null,\"candidates\":[]}" : run.out();
+                            return Json.createReader(new StringReader(json)).readObject();
+                        },
+                        wanted);
+    }
+
+    /** Returns the command that status recommends for the record that cannot be read. */
+    private static String awaitRemedy(Box server) {
+        return await("the remedy")
+                .atMost(Box.LONGEST)
+                .until(
+                        () -> server.status().getJsonArray("problems").getValuesAs(JsonObject.class).stream()
+                                .filter(problem -> problem.getString("subject").equals("leadership report"))
+                                .map(problem -> problem.getString("remedy"))
+                                .filter(remedy -> remedy.contains(REMEDY))
+                                .map(remedy -> remedy.substring(remedy.indexOf(REMEDY) + REMEDY.length()))
+                                .findFirst()
+                                .orElse(""),
+                        remedy -> !remedy.isEmpty());
+    }
+
+    private static Awa join(Box server, String name) {
+        return Awa.builder()
+                .cluster("awa")
+                .name(name)
+                .port(Ports.free())
+                .set("awa.data", "memory")
+                .set("awa.store", "none")
+                .set("awa.jmx.enabled", "false")
+                .join(server.address())
+                .start();
+    }
+}

@@ -1,0 +1,200 @@
+package io.arewealive.standalone.e2e;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.jmx.Server;
+import io.arewealive.status.ClusterStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Kills and suspends real servers while clients read and write through all of them, and asserts that the history of all clients is
+ * linearizable.
+ */
+class LinearizableIT {
+
+    private static final int KILLS = Integer.getInteger("awa.kills", 100);
+
+    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final Random random = new Random(seed);
+    private final Map<Long, String> leaders = new ConcurrentHashMap<>();
+
+    @TempDir
+    private Path home;
+
+    private Optional<Boxes> cluster = Optional.empty();
+    private Optional<KvClients> clients = Optional.empty();
+    private int kills;
+    private int suspensions;
+
+    @AfterEach
+    void close() {
+        clients.ifPresent(KvClients::close);
+        cluster.ifPresent(Boxes::close);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("R1")
+    @Tag("R2")
+    @Tag("R12")
+    void staysLinearizableThroughKillsAndSuspensions() throws Exception {
+        start(3);
+        killLeader();
+        suspendLeader(Duration.ofMillis(1_500));
+        killFollower();
+        finish(500);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("R2")
+    void keepsAcknowledgedWritesThrough100LeaderKills() throws Exception {
+        start(3);
+        for (int i = 0; i < KILLS; i++) {
+            killLeader();
+        }
+        finish(10_000);
+    }
+
+    @Test
+    @Tag("long")
+    void staysLinearizableWithThreeServersAndRandomFaults() throws Exception {
+        start(3);
+        injectRandomFaults();
+    }
+
+    @Test
+    @Tag("long")
+    void staysLinearizableWithFiveServersAndRandomFaults() throws Exception {
+        start(5);
+        injectRandomFaults();
+    }
+
+    private void injectRandomFaults() throws Exception {
+        for (int round = 0; round < 24 || clients.orElseThrow().completed() < 10_000; round++) {
+            switch (random.nextInt(6)) {
+                case 0, 1 -> killLeader();
+                case 2 -> killFollower();
+                case 3 -> suspendLeader(Duration.ofMillis(100 + random.nextInt(5_000)));
+                case 4 -> suspendFollower(Duration.ofMillis(100 + random.nextInt(5_000)));
+                default -> killAll();
+            }
+        }
+        finish(10_000);
+    }
+
+    private void start(int size) {
+        Boxes started = Boxes.of(home, size);
+        cluster = Optional.of(started);
+        clients = Optional.of(new KvClients(started, seed));
+        progress(200);
+    }
+
+    private List<Box> boxes() {
+        return cluster.orElseThrow().boxes();
+    }
+
+    private void progress(int operations) {
+        clients.orElseThrow().awaitOperations(operations);
+    }
+
+    private void killLeader() {
+        kill(List.of(leader()), 40);
+    }
+
+    private void killFollower() {
+        kill(List.of(follower()), 40);
+    }
+
+    private void killAll() {
+        kill(boxes(), 0);
+    }
+
+    /** Kills servers, waits for this many operations through the remaining ones, and restarts the killed ones. */
+    private void kill(List<Box> victims, int meanwhile) {
+        victims.forEach(box -> ProcessHandle.of(box.pid()).ifPresent(ProcessHandle::destroyForcibly));
+        victims.forEach(Box::kill9);
+        kills += victims.size();
+        progress(meanwhile);
+        victims.forEach(Box::start);
+        victims.forEach(Box::awaitServing);
+        progress(60);
+    }
+
+    private void suspendLeader(Duration time) throws IOException, InterruptedException {
+        suspend(leader(), time);
+    }
+
+    private void suspendFollower(Duration time) throws IOException, InterruptedException {
+        suspend(follower(), time);
+    }
+
+    private void suspend(Box victim, Duration time) throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        victim.signal("STOP");
+        suspensions++;
+        try {
+            progress(40);
+            await("suspended for " + time).until(() -> System.nanoTime() - begun >= time.toNanos());
+        } finally {
+            victim.signal("CONT");
+        }
+        progress(60);
+    }
+
+    private Box leader() {
+        return await("a leader of seed " + seed)
+                .atMost(Box.LONGEST)
+                .until(this::leaderNow, Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private Box follower() {
+        Box leader = leader();
+        List<Box> others = boxes().stream().filter(box -> !box.equals(leader)).toList();
+        return others.get(random.nextInt(others.size()));
+    }
+
+    /** Returns the leader that most servers name, and asserts that no term has two. */
+    private Optional<Box> leaderNow() {
+        Map<String, Integer> named = new ConcurrentHashMap<>();
+        for (Box box : boxes()) {
+            try (Server server = box.connect()) {
+                ClusterStatus status = server.status();
+                status.leader().ifPresent(name -> {
+                    named.merge(name, 1, Integer::sum);
+                    String other = leaders.putIfAbsent(status.term(), name);
+                    assertTrue(other == null || other.equals(name), () -> "two leaders in term " + status.term());
+                });
+            } catch (RuntimeException e) {
+                // the server is not ready yet
+            }
+        }
+        return boxes().stream()
+                .filter(box -> named.getOrDefault(box.name(), 0) > boxes().size() / 2)
+                .findFirst();
+    }
+
+    private void finish(int operations) throws InterruptedException {
+        if (clients.orElseThrow().completed() < operations) {
+            progress(operations - clients.orElseThrow().completed());
+        }
+        cluster.orElseThrow().awaitAllOnline();
+        progress(60);
+        clients.orElseThrow()
+                .finishAndCheck(boxes().size() + " servers, " + kills + " kills, " + suspensions + " suspensions, "
+                        + leaders.size() + " leaders");
+    }
+}

@@ -1,0 +1,112 @@
+package io.arewealive.standalone.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.arewealive.standalone.control.JmxServers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a server under its own user account, as a service does, while root and an unprivileged user run commands. */
+class OtherUsersIT {
+
+    private static final String SERVICE = "daemon";
+    private static final String OTHER_USER = "nobody";
+
+    @Test
+    void rejectsOtherUsersAndKeepsServiceFilesReadable(@TempDir Path home) throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root becomes other users");
+        assumeTrue(as(home, SERVICE, "true").code() == 0, "runuser and the user " + SERVICE + " are needed");
+        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
+        assumeTrue(as(home, SERVICE, awa("--version")).code() == 0, SERVICE + " cannot reach the program");
+        try (Box box = new Box(home, "db-1")) {
+            giveToService(Files.createDirectory(box.data()));
+            startAsService(box, "--first");
+
+            assertTrue(new JmxServers("").here().contains(box.data()));
+            assertEquals(0, box.runInOwnProcess("kv", "set", "a", "b").code());
+            assertOtherUserIsRejected(box);
+            assertGroupMayOnlyRead(box);
+
+            assertEquals(0, box.stop());
+            Box.Result recovered = box.runInOwnProcess("recover", "--force");
+            assertEquals(0, recovered.code(), recovered::toString);
+            box.start().awaitServing(); // as root, by mistake
+            assertEquals(
+                    "b\n", as(box.directory(), SERVICE, awa("kv", "get", "a")).out());
+            box.kill9();
+            startAsService(box);
+            assertEquals("b\n", box.runInOwnProcess("kv", "get", "a").out());
+
+            assertRootChecksPermissionsOfService(box);
+        }
+    }
+
+    private static void assertOtherUserIsRejected(Box box) {
+        Box.Result status = as(box.directory(), OTHER_USER, awa("status"));
+        assertEquals(3, status.code(), status::toString);
+        assertEquals("", status.out());
+        assertEquals(
+                "awa: user nobody may not access the server of " + box.data()
+                        + ": only user daemon and root may, and group daemon has read access; put sudo -u daemon before the command\n",
+                status.err());
+        assertEquals(77, as(box.directory(), OTHER_USER, awa("kv", "get", "a")).code());
+    }
+
+    private static void assertGroupMayOnlyRead(Box box) {
+        List<String> words = new ArrayList<>(List.of("runuser", "-u", OTHER_USER, "-g", SERVICE, "--"));
+        words.addAll(Launcher.command("kv", "set", "a", "c"));
+        Box.Result write = Launcher.run(box.directory(), words);
+        assertEquals(77, write.code(), write::toString);
+        assertEquals(
+                "awa: user nobody has only read access to this server; run awa kv set as root or as the user of the server\n",
+                write.err());
+    }
+
+    private static void assertRootChecksPermissionsOfService(Box box) throws IOException {
+        Path secret = Files.writeString(box.directory().resolve("secret"), "a long password");
+        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+        Files.writeString(box.directory().resolve("awa.properties"), "awa.snmp.v2c.community=${file:secret}\n");
+
+        Box.Result unreadable = box.runInOwnProcess("config", "check");
+        assertEquals(78, unreadable.code(), unreadable::toString);
+        assertTrue(unreadable.err().contains("user daemon may not read"), unreadable::toString);
+
+        giveToService(secret);
+        Box.Result readable = box.runInOwnProcess("config", "check");
+        assertEquals(0, readable.code(), readable::toString);
+        assertFalse(readable.err().contains("wrong"), readable::toString);
+        Box.Result otherUser = as(box.directory(), OTHER_USER, awa("config", "check"));
+        assertTrue(otherUser.err().contains("may not read; run this as the user of the server"), otherUser::toString);
+    }
+
+    private static void startAsService(Box box, String... options) {
+        box.startBy(List.of("setpriv", "--reuid=" + SERVICE, "--regid=" + SERVICE, "--clear-groups"), options)
+                .awaitServing();
+    }
+
+    private static void giveToService(Path file) throws IOException {
+        var users = file.getFileSystem().getUserPrincipalLookupService();
+        Files.setOwner(file, users.lookupPrincipalByName(SERVICE));
+        Files.getFileAttributeView(file, java.nio.file.attribute.PosixFileAttributeView.class)
+                .setGroup(users.lookupPrincipalByGroupName(SERVICE));
+    }
+
+    private static String[] awa(String... arguments) {
+        return Launcher.command(arguments).toArray(String[]::new);
+    }
+
+    private static Box.Result as(Path directory, String user, String... command) {
+        List<String> words = new ArrayList<>(List.of("runuser", "-u", user, "--"));
+        words.addAll(List.of(command));
+        return Launcher.run(directory, words);
+    }
+}

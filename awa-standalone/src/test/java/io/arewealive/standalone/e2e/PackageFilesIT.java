@@ -1,0 +1,79 @@
+package io.arewealive.standalone.e2e;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Control files that earlier versions accepted, and ones that cannot be used. Each server has its own copy. */
+class PackageFilesIT {
+    private static final String FILE = """
+            # Größe
+            start = touch on
+            stop = rm -f on
+            status = test -e on
+            stop_timeout = 1
+            stop_timeout = 2
+            preferred_owner = db-1
+            """;
+    private static final String BACKSLASH = "start= with the backslash in \\\"";
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void runsWithWarningsOrNamesTheCause() throws IOException {
+        try (Boxes servers = Boxes.of(home, 2, PackageFilesIT::configure)) {
+            Box first = servers.box(1);
+            Box second = servers.box(2);
+            write(second, "start = true\n");
+            Box.Result created = first.awa("package", "init", write(first, FILE).toString());
+            assertEquals(0, created.code(), created::toString);
+            assertTrue(created.err().contains("stop_timeout=2 applies"), created::toString);
+            awaitText(() -> first.awa("package", "status").out(), "running");
+            awaitText(first::log, "is not in UTF-8");
+
+            String cause = "db-2 cannot use its control file, and does not start it: " + second.directory();
+            awaitText(() -> first.awa("status").out(), cause);
+            awaitText(() -> second.awa("status").out(), cause);
+            Box.Result refused = second.awa("config", "check");
+            assertEquals(78, refused.code(), refused::toString);
+            assertTrue(refused.err().contains("web.properties does not contain stop="), refused::toString);
+
+            write(second, FILE.replace("touch on", "touch \\\"" + second.directory() + "/on\\\""));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertFalse(first.awa("status").out().contains("cannot use")));
+            Box.Result checked = second.awa("config", "check");
+            assertEquals(0, checked.code(), checked::toString);
+            assertTrue(checked.err().contains(BACKSLASH), checked::toString);
+            awaitText(() -> second.awa("doctor").out(), BACKSLASH);
+
+            assertEquals(0, first.awa("package", "ban", "web", "db-1").code());
+            awaitText(() -> first.awa("events").out(), BACKSLASH);
+        }
+    }
+
+    private static void configure(Box server) {
+        MarkerPackage.configure(server, server.directory(), "");
+    }
+
+    private static Path write(Box server, String text) throws IOException {
+        return Files.write(server.directory().resolve("packages/web.properties"), text.getBytes(ISO_8859_1));
+    }
+
+    private static void awaitText(Supplier<String> source, String expected) {
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            String text = source.get();
+            assertTrue(text.contains(expected), text);
+        });
+    }
+}

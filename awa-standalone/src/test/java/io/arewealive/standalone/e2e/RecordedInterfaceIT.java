@@ -1,0 +1,216 @@
+package io.arewealive.standalone.e2e;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.standalone.RecordedInterface;
+import jakarta.json.Json;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonException;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.management.MBeanFeatureInfo;
+import javax.management.MBeanOperationInfo;
+import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Records what consoles and scripts see of a server that uses every feature: its MBeans, and the fields of the JSON output of commands. */
+class RecordedInterfaceIT {
+
+    private static final String COMMANDS = """
+            node add db-2 127.0.0.1 9
+            node show db-2
+            node list
+            node update db-2 --port 10
+            kv set color blue
+            kv get color
+            kv list
+            kv status
+            kv cas color blue red
+            kv unset color
+            kv lease grant 5
+            kv lease list
+            package init @/packages/web.properties
+            package status
+            package explain web
+            package ban web db-2
+            package unban web db-2
+            package stop web
+            services status
+            services stop web --wait 0s
+            instances status
+            action list
+            check -f @/checks.json --nodes db-1
+            local-check -f @/checks.json
+            check schedule -f @/checks.json --every 1h
+            check list
+            check show disk
+            check ack disk
+            check silence disk
+            check unschedule disk
+            maintenance on db-2 --for 1h
+            maintenance off db-2
+            member list
+            master
+            leadership list
+            leadership show master
+            schedule list
+            rehearse db-1
+            exec list
+            exec test hello
+            config set awa.voters.max 5
+            config show
+            config show --origin
+            config check
+            config rules
+            changes
+            events
+            history
+            log status
+            log noop
+            log snapshot
+            doctor
+            backup @/backup
+            node delete db-2
+            """;
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void keepsJsonFieldsAndBeans() throws Exception {
+        try (Box box = new Box(home, "db-1")) {
+            prepare(box.directory());
+            box.start("--first").awaitServing();
+            await().atMost(Box.LONGEST)
+                    .until(() -> box.awa("services", "status").out().contains("web"));
+            var fields = new TreeSet<String>();
+            Box.Result scheduled = box.awa(
+                    "check",
+                    "schedule",
+                    "-f",
+                    box.directory().resolve("checks.json").toString(),
+                    "--every",
+                    "1h");
+            assertEquals(0, scheduled.code(), scheduled::toString);
+            await().atMost(Box.LONGEST)
+                    .until(() -> Stream.of("checks", "instances", "services")
+                            .noneMatch(each -> box.status().getJsonArray(each).isEmpty()));
+            for (String command :
+                    COMMANDS.replace("@", box.directory().toString()).lines().toList()) {
+                if (command.equals("action list")) {
+                    await("the node runs the requested action")
+                            .atMost(Box.LONGEST)
+                            .until(() -> Files.exists(box.directory().resolve("stopping")));
+                }
+                Box.Result result = box.awa((command + " --json").split(" "));
+                if (command.equals("action list")) {
+                    endAction(box.directory().resolve("stopping"));
+                }
+                addFields(kind(command), result, fields);
+            }
+            addFields("status", box.awa("status", "--json"), fields);
+            RecordedInterface.check("json", fields);
+            RecordedInterface.check("mbeans", beans(box.data()));
+        }
+    }
+
+    /** Sends the line that the action waits for. Opening a FIFO for reading and writing does not block if the action has ended. */
+    private static void endAction(Path fifo) throws IOException {
+        try (var pipe = new RandomAccessFile(fifo.toFile(), "rw")) {
+            pipe.write('\n');
+        }
+        Files.delete(fifo);
+    }
+
+    private static void prepare(Path directory) throws IOException {
+        Path packages = Files.createDirectory(directory.resolve("packages"));
+        Files.writeString(packages.resolve("web.properties"), "start=true\nstop=true\nstatus=true\n");
+        Files.writeString(
+                directory.resolve("checks.json"),
+                "{\"disk\":{\"type\":\"disk\",\"least\":\"1%\"},\"web\":{\"type\":\"tcp\",\"port\":\"9\"}}");
+        Files.writeString(directory.resolve("awa.properties"), """
+                awa.packages = packages
+                awa.exec.mode = named
+                awa.exec.commands.hello.argv = /bin/echo,hello
+                awa.instances.here.probe = tcp
+                awa.instances.here.ip = 127.0.0.1
+                awa.instances.here.port = 9
+                awa.services.web.probe = tcp
+                awa.services.web.host = 127.0.0.1
+                awa.services.web.port = 9
+                awa.services.web.start = true
+                awa.services.web.stop = mkfifo @/stopping && read line < @/stopping
+                """.replace("@", directory.toString()));
+    }
+
+    /** The command without its arguments. */
+    private static String kind(String command) {
+        return Stream.of(command.split(" "))
+                .limit(2)
+                .filter(word -> word.matches("[a-z-]+") && !word.startsWith("-"))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static void addFields(String command, Box.Result result, SortedSet<String> fields) {
+        String text = result.out().isBlank() ? result.err() : result.out();
+        try (var reader = Json.createReader(new StringReader(text))) {
+            add(command + ": ", reader.readValue(), fields);
+        } catch (JsonException e) {
+            throw new AssertionError(command + " printed no JSON: " + result, e);
+        }
+    }
+
+    private static void add(String place, JsonValue value, SortedSet<String> fields) {
+        if (value instanceof JsonObject object) {
+            object.forEach((key, each) -> add(place + "." + key, each, fields));
+        } else if (value instanceof JsonArray array) {
+            array.forEach(each -> add(place + "[]", each, fields));
+        } else if (value != JsonValue.NULL) {
+            fields.add(place + " "
+                    + switch (value.getValueType()) {
+                        case TRUE, FALSE -> "true or false";
+                        default -> value.getValueType().name().toLowerCase(java.util.Locale.ROOT);
+                    });
+        }
+    }
+
+    private static SortedSet<String> beans(Path data) throws Exception {
+        var found = new TreeSet<String>();
+        try (var connector = Beans.connect(data, "operator")) {
+            MBeanServerConnection server = connector.getMBeanServerConnection();
+            for (ObjectName bean : server.queryNames(new ObjectName("io.arewealive*:*"), null)) {
+                String name = bean.toString().replaceAll("db-[12]", "NODE");
+                var info = server.getMBeanInfo(bean);
+                found.add(name);
+                Arrays.stream(info.getAttributes())
+                        .forEach(each -> found.add(name + " " + each.getName() + " " + each.getType()));
+                for (MBeanOperationInfo each : info.getOperations()) {
+                    found.add(name + " " + each.getName()
+                            + Arrays.stream(each.getSignature())
+                                    .map(parameter -> parameter.getType())
+                                    .collect(Collectors.joining(", ", "(", ")"))
+                            + " " + each.getReturnType());
+                }
+                Arrays.stream(info.getNotifications())
+                        .map(MBeanFeatureInfo::getName)
+                        .forEach(each -> found.add(name + " notifies " + each));
+            }
+        }
+        assertTrue(found.size() > 100, found::toString);
+        return found;
+    }
+}

@@ -1,0 +1,156 @@
+package io.arewealive.standalone.e2e;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Replaces three servers of an earlier release by current ones, one after the other, while commands of both versions write. The earlier
+ * release is built from the history of this source tree, or is the {@code bin/awa} that {@code -Dtest.earlier} names.
+ */
+@Tag("long")
+@Timeout(900)
+class RollingUpgradeIT {
+
+    /** The release with protocol 2. */
+    private static final String COMMIT = "527a4fb7";
+
+    private static final int NODES = 3;
+    private static final int WRITES_BETWEEN = 20;
+
+    /** No leader, no quorum, or an unknown outcome: a client tries again. */
+    private static final Set<Integer> RETRYABLE = Set.of(106, 107, 124);
+
+    @TempDir
+    private static Path releases;
+
+    private static EarlierRelease earlier;
+
+    @TempDir
+    private Path home;
+
+    private final List<Box> boxes = new ArrayList<>();
+    private int written;
+
+    @BeforeAll
+    static void build() throws Exception {
+        earlier = EarlierRelease.build(COMMIT, releases);
+    }
+
+    /** After the installation of a new version, its commands meet the server that has not been restarted yet. */
+    @Test
+    void newCommandsWorkAtEarlierServerOrSayThatItIsTooOld() throws Exception {
+        try (Box box = new Box(home, "db-1")) {
+            MarkerPackage.configure(box, home, "");
+            earlier.start(box, box);
+            var disk = new MarkerPackage(home, "disk");
+
+            assertDone(box.awa("package", "init", disk.write("stop_timeout=3")));
+            disk.awaitState(box, "running on db-1");
+            assertDone(box.awa("package", "init", disk.write("stop_timeout=4")));
+            assertDone(box.awa("package", "stop", "disk"));
+            disk.awaitState(box, "halted .*");
+            assertDone(box.awa("package", "run", "disk"));
+            assertDone(box.awa("package", "move", "disk", "db-1", "--once"));
+            assertDone(box.awa("package", "delete", "disk"));
+            disk.awaitState(box, "");
+
+            for (Box.Result refused : List.of(box.awa("keys", "renew"), box.awa("join-token", "create"))) {
+                assertEquals(1, refused.code(), refused::toString);
+                assertTrue(refused.err().contains("the server on db-1 is too old for"), refused::toString);
+            }
+        }
+    }
+
+    private static void assertDone(Box.Result result) {
+        assertEquals(0, result.code(), result::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void losesNoWriteDuringRollingUpgrade(boolean tls) throws Exception {
+        try {
+            for (int i = 1; i <= NODES; i++) {
+                boxes.add(new Box(home, "db-" + i));
+            }
+            for (Box box : boxes) {
+                if (tls) {
+                    createKeys(box);
+                }
+                earlier.start(box, boxes.get(0));
+            }
+            awaitAllOnline();
+
+            for (Box next : boxes) {
+                write(WRITES_BETWEEN);
+                next.stop();
+                next.start().awaitServing();
+                awaitAllOnline();
+            }
+            write(WRITES_BETWEEN);
+
+            for (Box box : boxes) {
+                await().atMost(Box.LONGEST)
+                        .untilAsserted(() -> assertEquals(
+                                written,
+                                box.awa("kv", "list", "app").out().lines().count()));
+            }
+        } finally {
+            boxes.forEach(Box::close);
+        }
+    }
+
+    /** Writes with commands of the current and of the earlier release in turn, to each server in turn. */
+    private void write(int count) {
+        for (int i = 0; i < count; i++) {
+            written++;
+            Box box = boxes.get(i % NODES);
+            String[] command = {"kv", "set", "app/" + written, "value " + written};
+            await().atMost(Box.LONGEST).until(() -> {
+                Box.Result result = written % 2 == 0 ? box.awa(command) : earlier.awa(box, command);
+                assertTrue(result.code() == 0 || RETRYABLE.contains(result.code()), result::toString);
+                return result.code() == 0;
+            });
+        }
+    }
+
+    private void createKeys(Box box) throws IOException {
+        Box first = boxes.get(0);
+        Box.Result made = box.equals(first)
+                ? earlier.awa(box, "init", "--cluster", "orders", "--name", box.name(), "--host", "127.0.0.1")
+                : earlier.awa(
+                        box,
+                        "init",
+                        "--from",
+                        first.directory().toString(),
+                        "--name",
+                        box.name(),
+                        "--host",
+                        "127.0.0.1");
+        assertEquals(0, made.code(), made::toString);
+        Files.writeString(
+                box.directory().resolve("node.properties"),
+                "awa.node.name=" + box.name() + "\nawa.node.host=127.0.0.1\nawa.node.port=" + box.port() + "\n");
+    }
+
+    private void awaitAllOnline() {
+        for (Box box : boxes) {
+            await().atMost(Box.LONGEST)
+                    .until(() -> box.status().getJsonObject("summary").getInt("online") == NODES);
+        }
+    }
+}

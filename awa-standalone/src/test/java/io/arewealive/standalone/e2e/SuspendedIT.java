@@ -1,0 +1,204 @@
+package io.arewealive.standalone.e2e;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventStream;
+import io.arewealive.event.EventType;
+import io.arewealive.jmx.Server;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Suspends a server with SIGSTOP and resumes it later. A short pause goes unnoticed. After a longer one, the others have replaced the
+ * server, and it attributes the outage to its own pause.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
+class SuspendedIT {
+
+    private Boxes cluster;
+    private int writes;
+
+    @BeforeAll
+    void start(@TempDir Path home) {
+        cluster = Boxes.of(home, 3);
+        await("three voters")
+                .atMost(Box.LONGEST)
+                .until(() -> status(cluster.box(1)).voters().size() == 3);
+    }
+
+    @AfterAll
+    void close() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void pauseOf300MillisecondsGoesUnnoticed(boolean isLeader) throws Exception {
+        Box victim = victim(isLeader);
+        ClusterStatus before = status(other(victim));
+        List<Long> statusEvents = lastEvents(EventType.NODE_STATUS);
+
+        suspend(victim, Duration.ofMillis(300));
+        write(victim);
+        write(other(victim));
+
+        assertEquals(statusEvents, lastEvents(EventType.NODE_STATUS), "no server was suspected, not even briefly");
+        assertEquals(before.term(), status(other(victim)).term());
+    }
+
+    @ParameterizedTest
+    @Tag("A17")
+    @ValueSource(booleans = {true, false})
+    void replacesServerPausedFor2Seconds(boolean isLeader) throws Exception {
+        assertReplacedAndReturns(isLeader, Duration.ofSeconds(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("long")
+    void replacesServerPausedFor30Seconds(boolean isLeader) throws Exception {
+        assertReplacedAndReturns(isLeader, Duration.ofSeconds(30));
+    }
+
+    private void assertReplacedAndReturns(boolean isLeader, Duration time) throws Exception {
+        Box victim = victim(isLeader);
+        long pid = victim.pid();
+        Box observer = other(victim);
+        long before = lastEvents(EventType.NODE_STATUS).get(cluster.boxes().indexOf(victim));
+        long start = System.nanoTime();
+        victim.signal("STOP");
+        try {
+            await("the suspended server is reported offline")
+                    .atMost(Box.LONGEST)
+                    .until(() -> statusOf(victim, observer).state() == NodeState.OFFLINE);
+            String reason = statusOf(victim, observer).reason();
+            assertTrue(reason.startsWith("unreachable"), reason); // also flapping, after the other tests
+            await("another server is the leader")
+                    .atMost(Box.LONGEST)
+                    .until(() -> status(observer)
+                            .leader()
+                            .filter(name -> !name.equals(victim.name()))
+                            .isPresent());
+            assertLocalStatusComesFromOtherServers(victim);
+            write(observer);
+            await("the end of the pause")
+                    .atMost(time.plusSeconds(60))
+                    .until(() -> System.nanoTime() - start >= time.toNanos());
+        } finally {
+            victim.signal("CONT");
+        }
+        cluster.awaitAllOnline();
+
+        for (Box viewer : cluster.boxes()) {
+            await(viewer.name() + " shows the reason")
+                    .atMost(Box.LONGEST)
+                    .until(() -> statusOf(victim, viewer).reason().startsWith("paused "));
+        }
+        assertEquals(pid, victim.pid());
+        List<Event> falseReports = eventsSince(victim, before).stream()
+                .filter(event -> "offline".equals(event.details().get("to")))
+                .toList();
+        assertEquals(List.of(), falseReports, "it reports no other server as offline because of its own pause");
+        write(victim);
+        await("equal node tables")
+                .atMost(Box.LONGEST)
+                .until(() -> Picture.of(victim).equals(Picture.of(observer)));
+    }
+
+    /** An operator on the host of the suspended server gets the status from the other servers. */
+    private static void assertLocalStatusComesFromOtherServers(Box victim) {
+        long begin = System.nanoTime();
+        Box.Result shown = victim.awa("status");
+        Duration taken = Duration.ofNanos(System.nanoTime() - begin);
+
+        assertEquals(2, shown.code(), shown::toString);
+        assertTrue(shown.err().contains("has not responded yet; it may hang"), shown::toString);
+        assertTrue(shown.err().contains("awa: asked db-"), shown::toString);
+        assertTrue(
+                shown.out().lines().anyMatch(line -> line.matches(victim.name() + " .* Offline .*")), shown::toString);
+        assertTrue(taken.toMillis() < 30_000, taken::toString); // about 1.5 s on an idle machine
+    }
+
+    private void suspend(Box box, Duration time) throws Exception {
+        box.signal("STOP");
+        long start = System.nanoTime();
+        try {
+            await().pollInterval(Duration.ofMillis(5)).until(() -> System.nanoTime() - start >= time.toNanos());
+        } finally {
+            box.signal("CONT");
+        }
+    }
+
+    private Box victim(boolean isLeader) {
+        String leader = status(cluster.box(1)).leader().orElseThrow();
+        return cluster.boxes().stream()
+                .filter(box -> box.name().equals(leader) == isLeader)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Box other(Box box) {
+        return cluster.boxes().stream().filter(each -> each != box).findFirst().orElseThrow();
+    }
+
+    private void write(Box box) {
+        try (Server server = box.connect()) {
+            String name = "row-" + ++writes;
+            await("a write through " + box.name())
+                    .atMost(Box.LONGEST)
+                    .until(() -> server.nodes().add(name, "127.1.0.1", writes) instanceof Outcome.Done
+                            || server.nodes().find(name).isPresent());
+        }
+    }
+
+    private List<Long> lastEvents(EventType type) {
+        return cluster.boxes().stream()
+                .map(box -> events(box).stream()
+                        .filter(event -> event.type() == type)
+                        .mapToLong(Event::number)
+                        .max()
+                        .orElse(0))
+                .toList();
+    }
+
+    private static List<Event> events(Box box) {
+        return eventsSince(box, 0);
+    }
+
+    private static List<Event> eventsSince(Box box, long number) {
+        try (Server server = box.connect()) {
+            return server.events().since(EventStream.LOCAL, number, 1_000);
+        }
+    }
+
+    private static ClusterStatus status(Box viewer) {
+        try (Server server = viewer.connect()) {
+            return server.askStatus(Duration.ofMillis(500));
+        }
+    }
+
+    private static NodeStatus statusOf(Box box, Box viewer) {
+        return status(viewer).nodes().stream()
+                .filter(node -> node.name().equals(box.name()))
+                .findFirst()
+                .orElseThrow();
+    }
+}

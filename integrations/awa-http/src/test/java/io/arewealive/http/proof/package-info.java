@@ -1,5 +1,0 @@
-/** Clients for tests of the HTTP port, shared with the launcher. */
-@NullMarked
-package io.arewealive.http.proof;
-
-import org.jspecify.annotations.NullMarked;

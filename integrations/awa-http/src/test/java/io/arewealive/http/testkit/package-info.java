@@ -1,0 +1,5 @@
+/** Clients for tests of the HTTP port, shared with the launcher. */
+@NullMarked
+package io.arewealive.http.testkit;
+
+import org.jspecify.annotations.NullMarked;
