@@ -37,7 +37,7 @@
                 </manifestEntries>
               </archive>
               <includes>
-                <include>io/arewealive/testkit/*</include>
+                <include>io/arewealive/testkit/**</include>
                 <include>junit-platform.properties</include>
                 <include>META-INF/services/*</include>
               </includes>

@@ -3,6 +3,8 @@ package io.arewealive.jmx;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.FakeContext;
 import java.util.List;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
@@ -16,7 +18,7 @@ class BeanLintTest {
 
     @Test
     void allBeansPass() throws Exception {
-        try (var face = new JmxFace().open(FakeContext.of(FakeAwa.threeNodes(), server))) {
+        try (var face = new JmxFace().open(FakeContext.of(FakeAwa.threeNodes(), MBeanServer.class, server))) {
             assertEquals(List.of(), BeanLint.check(server, "io.arewealive:*"));
             assertEquals(
                     3,

@@ -12,6 +12,8 @@ import io.arewealive.node.NodeEdit;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
 import io.arewealive.testkit.Examples;
+import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.FakeContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,7 @@ class BeansTest {
     @Test
     void followsReplacedTableWithoutEvent() {
         try (var beans = Beans.open(awa, server, 10, Thread::new)) {
-            ((FakeTable) awa.nodes())
+            awa.nodes()
                     .put(new Node(
                             NodeId.random(),
                             "web-2",
@@ -189,7 +191,8 @@ class BeansTest {
 
     @Test
     void registersNothingWhenDisabled() throws Exception {
-        var context = new FakeContext(awa, Map.of("awa.jmx.enabled", "false"), Map.of(MBeanServer.class, server));
+        var context = FakeContext.of(awa, MBeanServer.class, server);
+        context.settings.put("awa.jmx.enabled", "false");
 
         new JmxFace().open(context).close();
 

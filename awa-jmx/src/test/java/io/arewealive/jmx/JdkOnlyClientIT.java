@@ -3,6 +3,8 @@ package io.arewealive.jmx;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.FakeContext;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,7 @@ class JdkOnlyClientIT {
     @Test
     void clientWithOnlyTheJdkReadsInvokesAndListens(@TempDir Path directory) throws Exception {
         copy(JdkOnlyClient.class, directory);
-        try (var face = new JmxFace().open(FakeContext.of(FakeAwa.threeNodes(), server));
+        try (var face = new JmxFace().open(FakeContext.of(FakeAwa.threeNodes(), MBeanServer.class, server));
                 var connector = JmxServer.start(server)) {
             var output = directory.resolve("output");
             var process = new ProcessBuilder(

@@ -12,6 +12,7 @@ import io.arewealive.kv.KvChange.Cause;
 import io.arewealive.kv.KvChanges.Changes;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.Reading;
+import io.arewealive.testkit.fake.FakeAwa;
 import java.util.Arrays;
 import java.util.List;
 import javax.management.MBeanOperationInfo;

@@ -8,6 +8,7 @@ import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.jmx.bean.Beans;
 import io.arewealive.jmx.open.Row;
+import io.arewealive.testkit.fake.FakeAwa;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

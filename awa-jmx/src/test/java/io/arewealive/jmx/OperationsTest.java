@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.jmx.bean.Beans;
+import io.arewealive.testkit.fake.FakeAwa;
 import java.util.Arrays;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;

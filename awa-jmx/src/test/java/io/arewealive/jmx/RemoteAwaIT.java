@@ -16,6 +16,8 @@ import io.arewealive.node.ChangesSince;
 import io.arewealive.node.NodeEdit;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.NodeTable;
+import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.FakeContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -42,7 +44,7 @@ class RemoteAwaIT {
 
     @BeforeEach
     void connect() throws Exception {
-        face = new JmxFace().open(FakeContext.of(awa, server));
+        face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, server));
         connector = JmxServer.start(server);
         remote = RemoteAwa.connect(connector.url(), "operator", "secret", TIMEOUT);
     }
@@ -78,7 +80,7 @@ class RemoteAwaIT {
 
     @Test
     void returnsWholeTableAfterCompaction() {
-        ((FakeTable) awa.nodes()).compactTo(2);
+        awa.nodes().compactTo(2);
 
         assertInstanceOf(ChangesSince.Snapshot.class, remote.nodes().changesSince(1, 100));
         assertEquals(awa.nodes().changesSince(1, 100), remote.nodes().changesSince(1, 100));

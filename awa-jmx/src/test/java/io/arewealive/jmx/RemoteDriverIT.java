@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.Takeover;
+import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.FakeContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +34,7 @@ class RemoteDriverIT {
 
     @BeforeEach
     void open() throws Exception {
-        face = new JmxFace().open(FakeContext.of(awa, beans));
+        face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, beans));
         server = JmxServer.start(beans);
         driver = RemoteDriver.open(
                 () -> new RemoteServer(server.url().toString(), "operator", "secret"), "proxy", "master", new Driver() {

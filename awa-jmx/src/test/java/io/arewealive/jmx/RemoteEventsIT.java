@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
+import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.FakeContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +38,7 @@ class RemoteEventsIT {
 
     @BeforeEach
     void connect() throws Exception {
-        face = new JmxFace().open(FakeContext.of(awa, server));
+        face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, server));
         for (int i = 0; i < 2; i++) {
             var connector = JmxServer.start(server);
             connectors.add(connector);
@@ -134,7 +136,7 @@ class RemoteEventsIT {
             Awaitility.await().atMost(TIMEOUT).until(RemoteEventsIT::hasFollowerThread);
             face.close();
 
-            face = new JmxFace().open(FakeContext.of(awa, server));
+            face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, server));
             emit(1);
 
             awaitNumbers(1, 1);

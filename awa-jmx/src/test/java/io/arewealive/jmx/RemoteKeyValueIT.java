@@ -19,6 +19,9 @@ import io.arewealive.kv.KvWatch;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Operator;
 import io.arewealive.kv.Reading;
+import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.FakeContext;
+import io.arewealive.testkit.fake.FakeKeyValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +57,7 @@ class RemoteKeyValueIT {
 
     @BeforeEach
     void connect() throws Exception {
-        face = new JmxFace().open(FakeContext.of(awa, server));
+        face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, server));
         for (int i = 0; i < 2; i++) {
             var connector = JmxServer.start(server);
             connectors.add(connector);

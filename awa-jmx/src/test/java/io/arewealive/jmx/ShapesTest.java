@@ -11,6 +11,8 @@ import io.arewealive.jmx.shape.Shapes;
 import io.arewealive.jmx.shape.StatusView;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Section;
+import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.FakeLog;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.jmx.shape.StatusView;
 import io.arewealive.status.Section;
+import io.arewealive.testkit.fake.FakeAwa;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

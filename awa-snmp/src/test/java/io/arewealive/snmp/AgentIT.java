@@ -57,7 +57,7 @@ class AgentIT {
     private Path directory;
 
     private final int port = UdpPorts.free();
-    private final FakeAwa awa = FakeAwa.threeNodes()
+    private final ExampleNode awa = ExampleNode.threeNodes()
             .with("awa.snmp.port", Integer.toString(port))
             .withUser("monitor", "auth-secret", "priv-secret")
             .withUser("strong", "auth-secret-2", "priv-secret-2")
@@ -80,7 +80,7 @@ class AgentIT {
 
     @Test
     void walksByNextAndBulkAreOrderedAndEqual() throws Exception {
-        IntStream.range(0, 30).forEach(i -> awa.addChange("n" + i));
+        IntStream.range(1, 30).forEach(i -> awa.addChange("n" + i));
         awa.emit(EventStream.CLUSTER, EventType.NODE_STATUS, Severity.CRITICAL, "web-2", Map.of("to", "offline"));
         try (var agent = open()) {
             List<String> walk = withoutAge(v3("snmpwalk", "-On", ROOT));
@@ -316,7 +316,7 @@ class AgentIT {
             int free = UdpPorts.free();
             ports.add(free);
             agents.add(new SnmpFace()
-                    .open(new FakeAwa("cluster-" + i, "n", List.of())
+                    .open(new ExampleNode("cluster-" + i, "n", List.of())
                             .with("awa.snmp.port", Integer.toString(free))
                             .withUser("monitor", "auth-secret", "priv-secret")));
         }
@@ -336,7 +336,7 @@ class AgentIT {
     void sharesAgentBetweenClustersByContext() throws Exception {
         var shared = new SharedAgent();
         awa.resources.put(SharedAgent.class, shared);
-        var other = new FakeAwa("stock", "s-1", List.of());
+        var other = new ExampleNode("stock", "s-1", List.of());
         other.resources.put(SharedAgent.class, shared);
         try (var first = open()) {
             try (var second = new SnmpFace().open(other.withUser("x", "xxxxxxxxx", "xxxxxxxxx"))) {
@@ -484,7 +484,7 @@ class AgentIT {
 
     private static List<NodeStatus> nodes(NodeState state) {
         return IntStream.range(0, 1_000)
-                .mapToObj(i -> FakeAwa.node("node-" + i, state, Role.OBSERVER))
+                .mapToObj(i -> ExampleNode.node("node-" + i, state, Role.OBSERVER))
                 .toList();
     }
 

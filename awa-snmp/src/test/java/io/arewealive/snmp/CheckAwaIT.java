@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.testkit.Examples;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Role;
 import io.arewealive.status.Section;
+import io.arewealive.testkit.Examples;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +31,7 @@ class CheckAwaIT {
     private static final String USER = "-u monitor -a SHA-256 -A auth-secret -x AES -X priv-secret";
 
     private final int port = UdpPorts.free();
-    private final FakeAwa awa = FakeAwa.threeNodes()
+    private final ExampleNode awa = ExampleNode.threeNodes()
             .with("awa.snmp.port", Integer.toString(port))
             .withUser("monitor", "auth-secret", "priv-secret");
     private AutoCloseable agent = () -> {};
@@ -129,7 +129,7 @@ class CheckAwaIT {
     @Tag("R14")
     void reportsPackageThatDoesNotRunAsCritical(PackageState state, int exitCode, String line) throws Exception {
         String problem = line.endsWith("no licence") ? "no licence" : "";
-        awa.status = awa.status.with(Section.PACKAGES, List.of(Examples.database(state, problem)));
+        awa.set(Section.PACKAGES, List.of(Examples.database(state, problem)));
 
         Tool check = check("127.0.0.1:" + port, "--package db");
 
@@ -147,7 +147,7 @@ class CheckAwaIT {
                 "the disk of the orders database is full — über 16 bytes"
             })
     void printsNonAsciiText(String problem) throws Exception {
-        awa.status = awa.status.with(Section.PACKAGES, List.of(Examples.database(PackageState.WAITING, problem)));
+        awa.set(Section.PACKAGES, List.of(Examples.database(PackageState.WAITING, problem)));
 
         Tool check = check("127.0.0.1:" + port, "--package db");
 
@@ -158,7 +158,7 @@ class CheckAwaIT {
     @EnumSource
     @Tag("H16")
     void derivesExitCodeFromServiceCode(StateCode code) throws Exception {
-        awa.status = awa.status.with(Section.SERVICES, List.of(Examples.shop(code, "")));
+        awa.set(Section.SERVICES, List.of(Examples.shop(code, "")));
 
         Tool check = check("127.0.0.1:" + port, "--service shop");
 
@@ -248,16 +248,17 @@ class CheckAwaIT {
     @Test
     void prefersServerWithQuorum() throws Exception {
         int other = UdpPorts.free();
-        var withQuorum = new FakeAwa("demo", "web-7", List.of(FakeAwa.node("web-7", NodeState.ONLINE, Role.LEADER)))
+        var withQuorum = new ExampleNode(
+                        "demo", "web-7", List.of(ExampleNode.node("web-7", NodeState.ONLINE, Role.LEADER)))
                 .with("awa.snmp.port", Integer.toString(other))
                 .withUser("monitor", "auth-secret", "priv-secret");
-        awa.updateStatus(awa.status.nodes(), false);
+        awa.updateStatus(awa.status().nodes(), false);
         try (var second = new SnmpFace().open(withQuorum)) {
             assertTrue(check("127.0.0.1:" + port + ",127.0.0.1:" + other, "-w offline=9")
                     .out()
                     .contains("seen by web-7"));
         }
-        awa.updateStatus(awa.status.nodes(), false); // renews the snapshot
+        awa.updateStatus(awa.status().nodes(), false); // renews the snapshot
         Tool alone = check("127.0.0.1:" + port, "-w offline=9");
         assertEquals(
                 "AWA CRITICAL - demo: 1 of 3 online; no quorum (seen by web-1)",

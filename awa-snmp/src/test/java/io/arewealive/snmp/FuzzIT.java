@@ -24,7 +24,7 @@ class FuzzIT {
     private static final String MONITOR = "-v3 -u monitor -l authPriv -a SHA-256 -A auth-secret -x AES -X priv-secret";
 
     private final int port = UdpPorts.free();
-    private final FakeAwa awa = FakeAwa.threeNodes()
+    private final ExampleNode awa = ExampleNode.threeNodes()
             .with("awa.snmp.port", Integer.toString(port))
             .with("awa.snmp.v2c.community", "look")
             .withUser("monitor", "auth-secret", "priv-secret");

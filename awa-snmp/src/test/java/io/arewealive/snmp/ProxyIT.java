@@ -27,7 +27,7 @@ class ProxyIT {
         assumeTrue(Files.isExecutable(Path.of(SNMPD)), "snmpd is not installed; .ci/run installs it");
         int port = UdpPorts.free();
         int proxyPort = UdpPorts.free();
-        var awa = FakeAwa.threeNodes()
+        var awa = ExampleNode.threeNodes()
                 .with("awa.snmp.port", Integer.toString(port))
                 .withUser("monitor", "auth-secret", "priv-secret");
         Path config = Files.writeString(directory.resolve("snmpd.conf"), """

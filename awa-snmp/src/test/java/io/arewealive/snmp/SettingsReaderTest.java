@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsReaderTest {
 
-    private final FakeAwa awa = FakeAwa.threeNodes().with("awa.snmp.enabled", "true");
+    private final ExampleNode awa = ExampleNode.threeNodes().with("awa.snmp.enabled", "true");
 
     @ParameterizedTest
     @CsvSource(

@@ -49,7 +49,7 @@ class TrapAwaIT {
     @Test
     void schedulesChecksOfServiceAndNode() throws Exception {
         int port = UdpPorts.free();
-        var awa = FakeAwa.threeNodes()
+        var awa = ExampleNode.threeNodes()
                 .with("awa.snmp.port", Integer.toString(UdpPorts.free()))
                 .withUser("monitor", "auth-secret", "priv-secret")
                 .with("awa.snmp.trap.nms.target", "127.0.0.1:" + port);

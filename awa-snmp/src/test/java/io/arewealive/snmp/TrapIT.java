@@ -49,7 +49,7 @@ class TrapIT {
     private Path directory;
 
     private final int port = UdpPorts.free();
-    private final FakeAwa awa = FakeAwa.threeNodes()
+    private final ExampleNode awa = ExampleNode.threeNodes()
             .with("awa.snmp.port", Integer.toString(UdpPorts.free()))
             .withUser("monitor", "auth-secret", "priv-secret")
             .with("awa.snmp.trap.nms.target", "127.0.0.1:" + port);
@@ -418,7 +418,7 @@ class TrapIT {
 
     private String users() {
         var engine = EngineFile.next(
-                Optional.of(directory), awa.status.viewerId().toString().replace("-", ""), Instant.now());
+                Optional.of(directory), awa.status().viewerId().toString().replace("-", ""), Instant.now());
         return """
             createUser monitor SHA-256 auth-secret AES priv-secret
             createUser -e 0x%s monitor SHA-256 auth-secret AES priv-secret

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.check.CheckTerms;
 import io.arewealive.core.monitoring.check.CheckDefinition;
-import io.arewealive.testkit.SavedAs;
 import io.arewealive.standalone.clustd.ClustdFile;
+import io.arewealive.testkit.SavedAs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

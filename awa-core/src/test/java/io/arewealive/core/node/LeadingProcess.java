@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
-import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
+import io.arewealive.testkit.LoopbackOnly;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.command.Outcome;
+import io.arewealive.status.NodeState;
 import io.arewealive.testkit.Jdks;
 import io.arewealive.testkit.LoopbackOnly;
-import io.arewealive.status.NodeState;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

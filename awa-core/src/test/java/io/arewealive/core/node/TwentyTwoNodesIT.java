@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
-import io.arewealive.testkit.Ports;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
+import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

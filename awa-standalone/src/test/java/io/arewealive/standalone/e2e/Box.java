@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.jmx.Server;
-import io.arewealive.testkit.Ports;
 import io.arewealive.standalone.QuickCommands;
 import io.arewealive.standalone.control.JmxServers;
+import io.arewealive.testkit.Ports;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;

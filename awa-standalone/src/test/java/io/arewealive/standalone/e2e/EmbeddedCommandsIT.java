@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.standalone.QuickCommands;
 import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.testkit.Ports;
-import io.arewealive.standalone.QuickCommands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

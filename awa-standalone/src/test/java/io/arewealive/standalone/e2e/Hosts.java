@@ -3,10 +3,10 @@ package io.arewealive.standalone.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.testkit.Operation;
-import io.arewealive.testkit.OperationLine;
 import io.arewealive.standalone.e2e.NamespaceClient.Attempt;
 import io.arewealive.standalone.e2e.NamespaceClient.ObservedStatus;
+import io.arewealive.testkit.Operation;
+import io.arewealive.testkit.OperationLine;
 import jakarta.json.Json;
 import java.io.IOException;
 import java.io.StringReader;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.testkit.Ports;
 import io.arewealive.standalone.AwaProcess;
 import io.arewealive.standalone.AwaProcess.Result;
 import io.arewealive.standalone.QuickCommands;
+import io.arewealive.testkit.Ports;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.node.Wording;
-import io.arewealive.testkit.Statuses;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Health;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Statuses;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
-import io.arewealive.testkit.Statuses;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.testkit.Statuses;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -4,11 +4,11 @@ import static io.arewealive.testkit.Statuses.cluster;
 import static io.arewealive.testkit.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.testkit.Statuses;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Statuses;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.node.Lifetime;
-import io.arewealive.testkit.Statuses;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Statuses;
 import io.arewealive.text.Screen;
 import io.arewealive.text.StatusTable;
 import java.util.List;

@@ -7,11 +7,11 @@ import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.testkit.Examples;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Examples;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,8 +24,8 @@ public final class ExampleClusters {
     private ExampleClusters() {}
 
     /** Returns a cluster on 20 November at 11:50. db-3 has been offline for 4 minutes, and db-2 failed last on 19 November at 21:14. */
-    public static FakeCluster withOutage(int size) {
-        var cluster = new FakeCluster(size);
+    public static ExampleCluster withOutage(int size) {
+        var cluster = new ExampleCluster(size);
         advanceTo(cluster, "09-12T03:10:00").outage("db-1", Duration.ofMinutes(12), "unreachable");
         advanceTo(cluster, "10-28T16:00:00").outage("db-2", Duration.ofHours(3), "unreachable");
         advanceTo(cluster, "11-19T21:14:05").outage("db-2", Duration.ofMinutes(7), "process ended");
@@ -69,7 +69,7 @@ public final class ExampleClusters {
         return Instant.parse("2026-" + time + "Z");
     }
 
-    private static FakeCluster advanceTo(FakeCluster cluster, String time) {
+    private static ExampleCluster advanceTo(ExampleCluster cluster, String time) {
         return cluster.advance(Duration.between(cluster.now(), at(time)));
     }
 
@@ -102,7 +102,7 @@ public final class ExampleClusters {
                 node,
                 "disk",
                 StateCode.RUNNING,
-                FakeCluster.START,
+                ExampleCluster.START,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

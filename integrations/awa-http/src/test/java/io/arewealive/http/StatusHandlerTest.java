@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
-import io.arewealive.testkit.Examples;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.LocalState.Phase;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Section;
+import io.arewealive.testkit.Examples;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StatusHandlerTest {
 
-    private final FakeCluster cluster = new FakeCluster(3);
+    private final ExampleCluster cluster = new ExampleCluster(3);
     private final StatusHandler handler = StatusHandler.of(cluster.awa());
 
     @ParameterizedTest

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.testkit.Examples;
-import io.arewealive.testkit.RandomInput;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Examples;
+import io.arewealive.testkit.RandomInput;
 import jakarta.json.Json;
 import java.io.StringReader;
 import java.util.List;
@@ -77,7 +77,7 @@ class UserTextTest {
     }
 
     private static StatusHandler handlerWith(String text) {
-        var cluster = new FakeCluster(3).setState("db-2", NodeState.OFFLINE, text);
+        var cluster = new ExampleCluster(3).setState("db-2", NodeState.OFFLINE, text);
         cluster.change("db-2", Map.of("name", text, "software", text));
         cluster.add(new Problem(Severity.CRITICAL, text + "!", text, text));
         cluster.record(EventType.SERVICE, Severity.WARNING, text, Map.of());

@@ -3,8 +3,8 @@ package io.arewealive.http.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.http.ExampleCluster;
 import io.arewealive.http.ExampleClusters;
-import io.arewealive.http.FakeCluster;
 import io.arewealive.http.testkit.Programs;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
@@ -28,7 +28,7 @@ class MetricsIT {
     private static final Path SHARE = Path.of("../../awa-standalone/src/dist/share/prometheus");
     private static final Pattern NAME = Pattern.compile("\\bawa_[a-z_]+");
 
-    private final FakeCluster cluster = ExampleClusters.withOutage(30);
+    private final ExampleCluster cluster = ExampleClusters.withOutage(30);
 
     @BeforeEach
     void addKeysAndDisk(@TempDir Path data) {

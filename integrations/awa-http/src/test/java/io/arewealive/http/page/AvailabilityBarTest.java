@@ -8,7 +8,7 @@ import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.history.History;
 import io.arewealive.history.NodeHistory;
-import io.arewealive.http.FakeCluster;
+import io.arewealive.http.ExampleCluster;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AvailabilityBarTest {
 
-    private final FakeCluster cluster = new FakeCluster(1);
+    private final ExampleCluster cluster = new ExampleCluster(1);
 
     @ParameterizedTest
     @CsvSource({"1, UUDUU", "1800, UUDUU", "1801, UUDDU"})
@@ -67,7 +67,7 @@ class AvailabilityBarTest {
         return History.of(
                         bar.start(cluster.now()),
                         cluster.now(),
-                        cluster.since(EventStream.CLUSTER, 0, 100),
+                        cluster.awa().events().since(EventStream.CLUSTER, 0, 100),
                         cluster.status().nodes(),
                         Optional.empty())
                 .nodes()

@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.http.ExampleCluster;
 import io.arewealive.http.ExampleClusters;
-import io.arewealive.http.FakeCluster;
-import io.arewealive.testkit.Examples;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.LocalState.Phase;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Examples;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ class StatusPageTest {
                 "3 | ✕ orders: 3 nodes are offline"
             })
     void namesOfflineNodesInTitle(int offline, String expected) {
-        var cluster = new FakeCluster(6);
+        var cluster = new ExampleCluster(6);
         for (int i = 0; i < offline; i++) {
             cluster.setState("db-" + (4 + i), NodeState.OFFLINE, "unreachable");
         }
@@ -49,7 +49,7 @@ class StatusPageTest {
 
     @Test
     void headerCountsEverythingThatTheListOfProblemsContains() {
-        var cluster = new FakeCluster(3);
+        var cluster = new ExampleCluster(3);
         for (Severity severity : List.of(Severity.CRITICAL, Severity.WARNING, Severity.INFO, Severity.INFO)) {
             cluster.add(new Problem(severity, "service shop", "slow", ""));
         }
@@ -59,7 +59,7 @@ class StatusPageTest {
 
     @Test
     void namesWorstProblemInTitle() {
-        var cluster = new FakeCluster(3);
+        var cluster = new ExampleCluster(3);
         cluster.add(new Problem(Severity.WARNING, "service shop", "degraded: 2 of 3 workers", ""));
         assertEquals("▲ orders: service shop: degraded", title(cluster, RUNNING));
 
@@ -80,14 +80,14 @@ class StatusPageTest {
         assertEquals(
                 expected,
                 title(
-                        new FakeCluster(3),
+                        new ExampleCluster(3),
                         new LocalState(phase, Duration.ofSeconds(ageSeconds), Optional.empty(), Optional.empty())));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {3, 30, 300})
     void showsWhatMattersWithoutExpandingAnything(int size) {
-        FakeCluster cluster = ExampleClusters.withOutage(size);
+        ExampleCluster cluster = ExampleClusters.withOutage(size);
         String last = "db-" + size;
         cluster.setState(last, NodeState.OFFLINE, "cable");
 
@@ -107,7 +107,7 @@ class StatusPageTest {
 
     @Test
     void showsReplicatedStatesAsUnknownWithoutQuorum() {
-        FakeCluster cluster = ExampleClusters.withOutage(3);
+        ExampleCluster cluster = ExampleClusters.withOutage(3);
         cluster.setQuorum(false);
         cluster.set(Section.SERVICES, List.of(Examples.shop(StateCode.UNKNOWN, "there is no quorum")));
 
@@ -117,7 +117,7 @@ class StatusPageTest {
 
     @Test
     void saysThatAnUnobservedPeriodMayHideALaterOutage() {
-        var cluster = new FakeCluster(1).advance(Duration.ofHours(1)).outage("db-1", Duration.ofMinutes(5), "left");
+        var cluster = new ExampleCluster(1).advance(Duration.ofHours(1)).outage("db-1", Duration.ofMinutes(5), "left");
         String from = cluster.advance(Duration.ofMinutes(5)).now().toString();
         String to = cluster.advance(Duration.ofMinutes(3)).now().toString();
         cluster.record(EventType.QUORUM, Severity.INFO, "", Map.of("from", from, "to", to))
@@ -130,7 +130,7 @@ class StatusPageTest {
 
     @Test
     void marksJobThatDidNotStart() {
-        FakeCluster cluster = ExampleClusters.withOutage(3).advance(Duration.ofMinutes(10));
+        ExampleCluster cluster = ExampleClusters.withOutage(3).advance(Duration.ofMinutes(10));
         assertFalse(visibleText(cluster).contains("overdue"));
 
         assertContains(visibleText(cluster.advance(Duration.ofSeconds(11))), "overdue 2026-11-20 12:00:00 UTC");
@@ -138,7 +138,7 @@ class StatusPageTest {
 
     @Test
     void isSmallerThan50KbWith30NodesThatHaveAllFailedBefore() {
-        FakeCluster cluster = ExampleClusters.withOutage(30);
+        ExampleCluster cluster = ExampleClusters.withOutage(30);
         for (int number = 4; number <= 30; number++) {
             cluster.advance(Duration.ofHours(1)).outage("db-" + number, Duration.ofMinutes(3), "process ended");
         }
@@ -148,15 +148,15 @@ class StatusPageTest {
         assertTrue(bytes < 50_000, bytes + " bytes");
     }
 
-    private static String html(FakeCluster cluster, LocalState state) {
-        return new StatusPage(cluster).render(cluster.status(), state).html();
+    private static String html(ExampleCluster cluster, LocalState state) {
+        return new StatusPage(cluster.awa().events()).render(cluster.status(), state).html();
     }
 
-    private static String title(FakeCluster cluster, LocalState state) {
+    private static String title(ExampleCluster cluster, LocalState state) {
         return html(cluster, state).replaceFirst("(?s).*?<title>(.*?)</title>.*", "$1");
     }
 
-    private static String visibleText(FakeCluster cluster) {
+    private static String visibleText(ExampleCluster cluster) {
         String html = html(cluster, RUNNING);
         return html.substring(html.indexOf("<main>"))
                 .replaceAll("<details>.*?</details>", "")

@@ -3,16 +3,16 @@ package io.arewealive.http.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.http.ExampleCluster;
 import io.arewealive.http.ExampleClusters;
-import io.arewealive.http.FakeCluster;
 import io.arewealive.http.Response;
 import io.arewealive.http.StatusHandler;
 import io.arewealive.http.testkit.Browser;
-import io.arewealive.testkit.Ports;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +59,7 @@ class BrowserIT {
     @ParameterizedTest
     @ValueSource(ints = {30, 300})
     void showsFailureWithoutReloadingOrLosingTheReadersPlace(int size) throws IOException {
-        FakeCluster cluster = open(new FakeCluster(size).advance(Duration.ofDays(1)));
+        ExampleCluster cluster = open(new ExampleCluster(size).advance(Duration.ofDays(1)));
         browser.run(
                 "const more = document.querySelector('#nodes summary'); more.click(); more.focus(); window.isSamePage = true");
 
@@ -84,7 +84,7 @@ class BrowserIT {
     @ParameterizedTest
     @ValueSource(strings = {"main loop hangs", "server hangs", "proxy responds"})
     void turnsGreyWithoutCurrentDataAndRecovers(String fault) throws IOException {
-        FakeCluster cluster = open(new FakeCluster(3));
+        ExampleCluster cluster = open(new ExampleCluster(3));
         StatusHandler working = handler;
         var released = new CompletableFuture<Response>();
         assertEquals("", browser.text("#stale"));
@@ -112,7 +112,7 @@ class BrowserIT {
     @ValueSource(ints = {320, 390, 768})
     void fitsNarrowScreenAndShowsMarkupAsText(int width) throws IOException {
         String typed = "<img src=x onerror=alert(1)>" + "w".repeat(200);
-        FakeCluster cluster = ExampleClusters.withOutage(3);
+        ExampleCluster cluster = ExampleClusters.withOutage(3);
         browser.resize(width, 800);
         open(cluster).add(new Problem(Severity.WARNING, "service x", typed, typed));
 
@@ -145,7 +145,7 @@ class BrowserIT {
         browser.screenshot(images.resolve("status-page-phone.png"));
     }
 
-    private FakeCluster open(FakeCluster cluster) throws IOException {
+    private ExampleCluster open(ExampleCluster cluster) throws IOException {
         handler = StatusHandler.of(cluster.awa());
         server = new TestServer(Ports.free(), request -> handler.handle(request), ConnectionLimits.STANDARD);
         browser.errors();

@@ -1,4 +1,4 @@
-package io.arewealive.jmx;
+package io.arewealive.testkit.fake;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A node table in memory that behaves like a cluster with one node. */
-final class FakeTable implements NodeTable {
+public final class FakeTable implements NodeTable {
 
     private final FakeAwa awa;
     private final Map<NodeId, Node> rows = new LinkedHashMap<>();
@@ -35,11 +35,11 @@ final class FakeTable implements NodeTable {
         this.awa = awa;
     }
 
-    synchronized void compactTo(long newFloor) {
+    public synchronized void compactTo(long newFloor) {
         floor = newFloor;
     }
 
-    synchronized void put(Node node) {
+    public synchronized void put(Node node) {
         rows.put(node.id(), node);
         change(newCommandId(), Action.CREATE, node.id(), Optional.of(node));
     }

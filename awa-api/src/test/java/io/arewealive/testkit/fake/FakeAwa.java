@@ -1,4 +1,4 @@
-package io.arewealive.jmx;
+package io.arewealive.testkit.fake;
 
 import io.arewealive.Awa;
 import io.arewealive.Cluster;
@@ -25,22 +25,21 @@ import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.Service;
 import io.arewealive.heartbeat.Worker;
-import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
-import io.arewealive.node.NodeTable;
 import io.arewealive.node.Votes;
 import io.arewealive.part.Registration;
-import io.arewealive.testkit.Examples;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Examples;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -52,6 +51,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** A fake node in memory. Its table is a {@link FakeTable}, and it delivers events on the thread that emits them. */
@@ -69,10 +69,14 @@ public final class FakeAwa implements Awa {
     private final Map<String, String> clusterSettings = new ConcurrentHashMap<>();
     private final FakeMaintenance maintenance = new FakeMaintenance(this::author, this::publish);
     private final FakeKeyValue keyValue = new FakeKeyValue(this::author);
+    private final FakeLog log = new FakeLog();
     private volatile String name;
+    private volatile Optional<LocalState> localState = Optional.empty();
+    private volatile Supplier<List<Setting>> effective = this::exampleSettings;
     private volatile String author = "operator";
     private volatile UnaryOperator<ClusterStatus> view = UnaryOperator.identity();
-    private volatile ClusterStatus status;
+    private volatile ClusterStatus published;
+    private volatile Supplier<ClusterStatus> status = () -> published;
     private volatile Runnable onAskStatus = () -> {};
 
     public FakeAwa(String cluster, String name) {
@@ -119,6 +123,11 @@ public final class FakeAwa implements Awa {
         publish();
     }
 
+    /** Shows this status from now on, whatever the table contains. */
+    public void showStatus(Supplier<ClusterStatus> source) {
+        status = source;
+    }
+
     public void rename(String newName) {
         name = newName;
         publish();
@@ -133,26 +142,40 @@ public final class FakeAwa implements Awa {
     }
 
     public Event emit(EventStream stream, EventType type, String subject, String message) {
-        var list = events.get(stream);
-        var event = new Event(
+        long number = events().last(stream) + 1;
+        return emit(new Event(
                 stream,
-                list.size() + 1L,
-                NOON.plusSeconds(list.size()),
+                number,
+                NOON.plusSeconds(number - 1),
                 type,
                 Severity.INFO,
                 subject,
                 message,
-                Map.of("from", "online", "to", "offline"));
-        list.add(event);
+                Map.of("from", "online", "to", "offline")));
+    }
+
+    public Event emit(Event event) {
+        events.get(event.stream()).add(event);
         listeners.forEach((listener, streams) -> {
-            if (streams.contains(stream)) {
+            if (streams.contains(event.stream())) {
                 listener.onEvent(event);
             }
         });
         return event;
     }
 
-    final FakeLog log = new FakeLog(this::author);
+    public void setLocalState(LocalState next) {
+        localState = Optional.of(next);
+    }
+
+    public void setEffectiveSettings(Supplier<List<Setting>> settings) {
+        effective = settings;
+    }
+
+    @Override
+    public LocalState localState() {
+        return localState.orElseGet(Awa.super::localState);
+    }
 
     @Override
     public Questions questions() {
@@ -227,17 +250,17 @@ public final class FakeAwa implements Awa {
 
     @Override
     public ClusterStatus status() {
-        return status;
+        return status.get();
     }
 
     @Override
     public ClusterStatus askStatus(Duration timeout) {
         onAskStatus.run();
-        return status;
+        return status.get();
     }
 
     @Override
-    public NodeTable nodes() {
+    public FakeTable nodes() {
         return table;
     }
 
@@ -247,7 +270,7 @@ public final class FakeAwa implements Awa {
     }
 
     @Override
-    public Log log() {
+    public FakeLog log() {
         return log;
     }
 
@@ -289,10 +312,7 @@ public final class FakeAwa implements Awa {
 
             @Override
             public List<Setting> effective() {
-                return List.of(
-                        new Setting("awa.cluster", cluster, "builder", false, "The cluster's name."),
-                        new Setting("awa.lease", lease(), "cluster", true, "How long a lease lasts."),
-                        new Setting("awa.security.keystore-password", "******", "file", false, "Opens the keys."));
+                return effective.get();
             }
 
             @Override
@@ -355,7 +375,7 @@ public final class FakeAwa implements Awa {
                 nodes,
                 List.of(new Problem(
                         Severity.WARNING, "web-2", "silent for 3.1 s", "look whether its process is paused")));
-        status = view.apply(plain);
+        published = view.apply(plain);
     }
 
     void tableChanged(String node) {
@@ -363,7 +383,7 @@ public final class FakeAwa implements Awa {
         emit(EventStream.CLUSTER, EventType.TABLE_CHANGE, node, "the row of " + node + " changed");
     }
 
-    static ClusterStatus withNodes(ClusterStatus status, List<NodeStatus> nodes) {
+    public static ClusterStatus withNodes(ClusterStatus status, List<NodeStatus> nodes) {
         return status.with(nodes, status.problems());
     }
 
@@ -411,7 +431,11 @@ public final class FakeAwa implements Awa {
         return NodeStatus.COLUMNS.with(unknown, known);
     }
 
-    private String lease() {
-        return clusterSettings.getOrDefault("awa.lease", "3s");
+    private List<Setting> exampleSettings() {
+        String lease = clusterSettings.getOrDefault("awa.lease", "3s");
+        return List.of(
+                new Setting("awa.cluster", cluster, "builder", false, "The cluster's name."),
+                new Setting("awa.lease", lease, "cluster", true, "How long a lease lasts."),
+                new Setting("awa.security.keystore-password", "******", "file", false, "Opens the keys."));
     }
 }

@@ -1,4 +1,4 @@
-package io.arewealive.jmx;
+package io.arewealive.testkit.fake;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A key-value store in memory that behaves like a cluster with one node. */
-final class FakeKeyValue implements KeyValue {
+public final class FakeKeyValue implements KeyValue {
 
     private final TreeMap<String, KvEntry> entries = new TreeMap<>();
     private final List<KvChange> changes = new ArrayList<>();
@@ -45,33 +45,33 @@ final class FakeKeyValue implements KeyValue {
     private Optional<Function<CommandId, Outcome>> fixedOutcome = Optional.empty();
     private Optional<Reading<?>> reading = Optional.empty();
 
-    FakeKeyValue(Supplier<String> author) {
+    public FakeKeyValue(Supplier<String> author) {
         this.author = author;
     }
 
     /** From now on, writes return this outcome and change nothing. */
-    void respondWith(Function<CommandId, Outcome> outcome) {
+    public void respondWith(Function<CommandId, Outcome> outcome) {
         synchronized (this) {
             fixedOutcome = Optional.of(outcome);
         }
     }
 
     /** From now on, linear reads return this result. */
-    void reading(Reading<?> result) {
+    public void reading(Reading<?> result) {
         synchronized (this) {
             reading = Optional.of(result);
         }
     }
 
     /** Discards all changes up to this revision. */
-    void compactTo(long revision) {
+    public void compactTo(long revision) {
         synchronized (this) {
             floor = revision;
         }
     }
 
     /** The command ids of all writes, in order. */
-    List<CommandId> attempts() {
+    public List<CommandId> attempts() {
         synchronized (this) {
             return List.copyOf(attempts);
         }

@@ -1,4 +1,4 @@
-package io.arewealive.jmx;
+package io.arewealive.testkit.fake;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
@@ -23,9 +23,9 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /** A log with a constant status that records the last request. */
-final class FakeLog implements Log {
+public final class FakeLog implements Log {
 
-    static final LogStatus STATUS = new LogStatus(
+    public static final LogStatus STATUS = new LogStatus(
             "web-1",
             Optional.of("web-1"),
             true,
@@ -59,34 +59,31 @@ final class FakeLog implements Log {
                             Optional.empty())),
             new LogDisk(100, Optional.of(Instant.ofEpochSecond(1_700_000_001)), 4_096, 3, 70_000, Optional.empty()));
 
-    static final byte[] COPY = {1, 2, 3, 4, 5};
+    private static final byte[] COPY = {1, 2, 3, 4, 5};
 
-    String lastRequest = "";
-    private final Supplier<String> author;
-
-    FakeLog(Supplier<String> author) {
-        this.author = author;
-    }
+    private volatile Supplier<LogStatus> status = () -> STATUS;
 
     @Override
     public CommandId newCommandId() {
         return CommandId.madeAt(1);
     }
 
+    public void showStatus(Supplier<LogStatus> source) {
+        status = source;
+    }
+
     @Override
     public LogStatus status() {
-        return STATUS;
+        return status.get();
     }
 
     @Override
     public Outcome add(CommandId commandId, NodeId node, Duration timeout) {
-        lastRequest = author.get() + " adds " + node.brief();
         return new Outcome.Pending(commandId, "it has not caught up");
     }
 
     @Override
     public Outcome remove(CommandId commandId, NodeId node, Duration timeout) {
-        lastRequest = author.get() + " removes " + node.brief();
         return new Outcome.Refused(commandId, Refusal.INVALID, "nobody else may vote");
     }
 

@@ -4,14 +4,10 @@ import io.arewealive.Awa;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
-import io.arewealive.event.Events;
-import io.arewealive.failover.Failover;
-import io.arewealive.log.Log;
 import io.arewealive.log.LogMember;
 import io.arewealive.log.LogStatus;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Votes;
-import io.arewealive.testkit.Statuses;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
@@ -20,36 +16,32 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
-import java.lang.reflect.Proxy;
+import io.arewealive.testkit.Statuses;
+import io.arewealive.testkit.fake.FakeAwa;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.function.Function;
 
-/** A cluster of any size as db-1 observes it, with a clock that the test moves. */
-public final class FakeCluster implements Events {
+/** Gives a {@link FakeAwa} the status of a cluster of any size as db-1 observes it, with a clock that the test moves. */
+public final class ExampleCluster {
 
     public static final Instant START = Instant.parse("2026-08-20T08:00:00Z");
 
     private final Map<String, NodeStatus> nodes = new LinkedHashMap<>();
-    private final List<Event> events = new ArrayList<>();
+    private final FakeAwa awa = new FakeAwa("orders", "db-1");
     private final List<Problem> problems = new ArrayList<>();
-    private final Set<String> held = new HashSet<>();
     private Instant now = START;
     private Sections sections = Sections.EMPTY;
-    private LocalState state = new LocalState(LocalState.Phase.RUNNING);
     private boolean quorum = true;
 
     /** Creates the nodes db-1, db-2, … at {@link #START}. */
-    public FakeCluster(int size) {
+    public ExampleCluster(int size) {
         for (int number = 1; number <= size; number++) {
             String name = "db-" + number;
             String role = number == 1 ? "leader" : number <= 3 ? "voter" : "observer";
@@ -57,9 +49,12 @@ public final class FakeCluster implements Events {
             change(name, Map.of("role", role, "host", "10.0." + number / 256 + "." + number % 256));
             setState(name, NodeState.ONLINE, "");
         }
+        awa.setLocalState(new LocalState(LocalState.Phase.RUNNING));
+        awa.showStatus(this::status);
+        awa.log().showStatus(this::logStatus);
     }
 
-    public synchronized FakeCluster advance(Duration time) {
+    public synchronized ExampleCluster advance(Duration time) {
         now = now.plus(time);
         return this;
     }
@@ -73,7 +68,7 @@ public final class FakeCluster implements Events {
     }
 
     /** Changes the state of a node, with the event and the problem that a real node reports. */
-    public synchronized FakeCluster setState(String name, NodeState next, String reason) {
+    public synchronized ExampleCluster setState(String name, NodeState next, String reason) {
         NodeStatus before = nodes.get(name);
         boolean isOnline = next == NodeState.ONLINE;
         change(name, Map.of("status", next.word(), "reason", reason, "since", now));
@@ -95,14 +90,14 @@ public final class FakeCluster implements Events {
         return record(EventType.NODE_STATUS, isOnline ? Severity.INFO : Severity.CRITICAL, message, details);
     }
 
-    public FakeCluster outage(String name, Duration length, String reason) {
+    public ExampleCluster outage(String name, Duration length, String reason) {
         return setState(name, NodeState.OFFLINE, reason).advance(length).setState(name, NodeState.ONLINE, "");
     }
 
-    public synchronized FakeCluster record(
+    public synchronized ExampleCluster record(
             EventType type, Severity severity, String message, Map<String, String> details) {
-        events.add(
-                new Event(EventStream.CLUSTER, events.size() + 1L, now, type, severity, "cluster", message, details));
+        long number = awa.events().last(EventStream.CLUSTER) + 1;
+        awa.emit(new Event(EventStream.CLUSTER, number, now, type, severity, "cluster", message, details));
         return this;
     }
 
@@ -120,7 +115,7 @@ public final class FakeCluster implements Events {
     }
 
     public synchronized void set(LocalState next) {
-        state = next;
+        awa.setLocalState(next);
     }
 
     public synchronized void setQuorum(boolean next) {
@@ -129,8 +124,7 @@ public final class FakeCluster implements Events {
 
     /** Lets db-1 hold the leases of exactly these leaderships. */
     public synchronized void hold(String... leaderships) {
-        held.clear();
-        held.addAll(List.of(leaderships));
+        awa.failover().hold(leaderships);
     }
 
     public synchronized ClusterStatus status() {
@@ -171,44 +165,7 @@ public final class FakeCluster implements Events {
                         .toList());
     }
 
-    private synchronized LocalState localState() {
-        return state;
-    }
-
-    private synchronized boolean isLeader(Object name) {
-        return held.contains(name);
-    }
-
-    @Override
-    public synchronized long last(EventStream stream) {
-        return stream == EventStream.CLUSTER ? events.size() : 0;
-    }
-
-    @Override
-    public synchronized List<Event> since(EventStream stream, long number, int limit) {
-        return events.stream().limit(last(stream)).skip(number).limit(limit).toList();
-    }
-
-    /** Returns a node that can only be read, so a handler that changes anything fails. */
     public Awa awa() {
-        Log log = implement(Log.class, Map.of("status", none -> logStatus()));
-        Failover failover = implement(Failover.class, Map.of("isLeader", arguments -> isLeader(arguments[0])));
-        return implement(
-                Awa.class,
-                Map.of(
-                        "status", none -> status(),
-                        "localState", none -> localState(),
-                        "events", none -> this,
-                        "log", none -> log,
-                        "failover", none -> failover));
-    }
-
-    private static <T> T implement(Class<T> type, Map<String, Function<Object[], Object>> methods) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(),
-                new Class<?>[] {type},
-                (self, method, arguments) -> Optional.ofNullable(methods.get(method.getName()))
-                        .orElseThrow(() -> new UnsupportedOperationException(method.getName()))
-                        .apply(arguments)));
+        return awa;
     }
 }

@@ -1,4 +1,4 @@
-package io.arewealive.jmx;
+package io.arewealive.testkit.fake;
 
 import io.arewealive.failover.Attendance;
 import io.arewealive.failover.ClusterLock;
@@ -13,21 +13,33 @@ import io.arewealive.failover.Takeover;
 import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /** Responds to drivers in other processes. The test decides whether this node is the leader. */
-final class FakeFailover implements Failover {
+public final class FakeFailover implements Failover {
 
     private Optional<Takeover> takeover = Optional.empty();
+    private volatile Set<String> held = Set.of();
     private Duration validity = Duration.ofMinutes(1);
     private Optional<String> dismissed = Optional.empty();
 
-    synchronized void setTakeover(Optional<Takeover> newTakeover, Duration newValidity) {
+    /** Lets this node hold the leases of exactly these leaderships. */
+    public void hold(String... leaderships) {
+        held = Set.of(leaderships);
+    }
+
+    @Override
+    public boolean isLeader(String name) {
+        return held.contains(name);
+    }
+
+    public synchronized void setTakeover(Optional<Takeover> newTakeover, Duration newValidity) {
         takeover = newTakeover;
         validity = newValidity;
         notifyAll();
     }
 
-    synchronized Optional<String> dismissed() {
+    public synchronized Optional<String> dismissed() {
         return dismissed;
     }
 

@@ -1,4 +1,4 @@
-package io.arewealive.jmx;
+package io.arewealive.testkit.fake;
 
 import io.arewealive.exec.Exec;
 import io.arewealive.exec.ExecMode;
@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Has one command, whose output is the id of the attempt. */
-final class FakeExec implements Exec {
+public final class FakeExec implements Exec {
 
     static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
 

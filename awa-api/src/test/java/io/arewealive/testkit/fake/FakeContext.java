@@ -1,0 +1,62 @@
+package io.arewealive.testkit.fake;
+
+import io.arewealive.Awa;
+import io.arewealive.face.FaceContext;
+import io.arewealive.status.Problem;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** What a node gives to a management interface: settings, and resources such as the MBean server of the application. */
+public class FakeContext implements FaceContext {
+
+    public final Map<String, String> settings = new HashMap<>();
+    public final Map<Class<?>, Object> resources = new HashMap<>();
+    public final List<Problem> reportedProblems = new CopyOnWriteArrayList<>();
+    public Optional<Path> directory = Optional.empty();
+
+    private final Awa awa;
+
+    public FakeContext(Awa awa) {
+        this.awa = awa;
+    }
+
+    public static <T> FakeContext of(Awa awa, Class<T> type, T resource) {
+        var context = new FakeContext(awa);
+        context.resources.put(type, resource);
+        return context;
+    }
+
+    @Override
+    public Awa awa() {
+        return awa;
+    }
+
+    @Override
+    public Optional<String> setting(String key) {
+        return Optional.ofNullable(settings.get(key));
+    }
+
+    @Override
+    public <T> Optional<T> resource(Class<T> type) {
+        return Optional.ofNullable(type.cast(resources.get(type)));
+    }
+
+    @Override
+    public Thread thread(String name, Runnable work) {
+        return new Thread(work, name);
+    }
+
+    @Override
+    public Optional<Path> directory() {
+        return directory;
+    }
+
+    @Override
+    public void tell(List<Problem> problems) {
+        reportedProblems.addAll(problems);
+    }
+}

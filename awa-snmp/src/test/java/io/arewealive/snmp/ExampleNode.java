@@ -1,0 +1,148 @@
+package io.arewealive.snmp;
+
+import io.arewealive.config.Setting;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventStream;
+import io.arewealive.event.EventType;
+import io.arewealive.node.ChangeHash;
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.Node;
+import io.arewealive.node.NodeId;
+import io.arewealive.node.Votes;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Role;
+import io.arewealive.status.Section;
+import io.arewealive.status.Severity;
+import io.arewealive.testkit.Examples;
+import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.FakeContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** A {@link FakeAwa} with SNMP settings and a status that fills each table of the MIB. */
+final class ExampleNode extends FakeContext {
+
+    static final Instant NOON = Instant.parse("2026-01-02T12:00:00.3Z");
+
+    private final FakeAwa awa;
+    private final String name;
+
+    ExampleNode(String cluster, String name, List<NodeStatus> nodes) {
+        this(new FakeAwa(cluster, name), name, nodes);
+    }
+
+    private ExampleNode(FakeAwa awa, String name, List<NodeStatus> nodes) {
+        super(awa);
+        this.awa = awa;
+        this.name = name;
+        updateStatus(nodes, true);
+        awa.setEffectiveSettings(() -> settings.keySet().stream()
+                .map(key -> new Setting(key, "******", "awa.properties", false, ""))
+                .toList());
+        settings.put("awa.snmp.enabled", "true");
+    }
+
+    static ExampleNode threeNodes() {
+        return new ExampleNode(
+                "demo",
+                "web-1",
+                List.of(
+                        node("web-1", NodeState.ONLINE, Role.LEADER),
+                        node("web-2", NodeState.OFFLINE, Role.VOTER),
+                        node("web-3", NodeState.UNKNOWN, Role.NONE)));
+    }
+
+    /** Adds a user with the weaker of the two suites. */
+    ExampleNode withUser(String user, String auth, String priv) {
+        settings.put("awa.snmp.users." + user + ".auth-password", auth);
+        settings.put("awa.snmp.users." + user + ".priv-password", priv);
+        return this;
+    }
+
+    ExampleNode with(String key, String value) {
+        settings.put(key, value);
+        return this;
+    }
+
+    ClusterStatus status() {
+        return awa.status();
+    }
+
+    void updateStatus(List<NodeStatus> nodes, boolean quorum) {
+        ClusterStatus next = status(status().cluster(), nodes, quorum);
+        awa.showStatus(() -> next);
+    }
+
+    <T> void set(Section<T> section, List<T> rows) {
+        ClusterStatus next = status().with(section, rows);
+        awa.showStatus(() -> next);
+    }
+
+    /** Adds a change to the node table, which begins with one. */
+    void addChange(String node) {
+        awa.nodes().put(new Node(NodeId.random(), node, "h", 1, Lifetime.PERMANENT, Votes.AUTO, false, true, false));
+    }
+
+    Event emit(EventStream stream, EventType type, Severity severity, String subject, Map<String, String> details) {
+        long number = awa.events().last(stream) + 1;
+        return awa.emit(new Event(stream, number, Instant.now(), type, severity, subject, subject + "!", details));
+    }
+
+    static NodeStatus node(String name, NodeState state, Role role) {
+        var unknown = NodeStatus.unknown(
+                new NodeId(UUID.nameUUIDFromBytes(name.getBytes(java.nio.charset.StandardCharsets.UTF_8))),
+                name,
+                "10.0.0." + name.length(),
+                7800,
+                Lifetime.PERMANENT,
+                NOON.minusSeconds(60),
+                state == NodeState.OFFLINE ? "process ended" : "");
+        return state == NodeState.UNKNOWN
+                ? unknown
+                : NodeStatus.COLUMNS.with(
+                        unknown,
+                        Map.of(
+                                "status",
+                                state.word(),
+                                "role",
+                                role.word(),
+                                "version",
+                                12_345_678_901L,
+                                "lag",
+                                3L,
+                                "latencyMillis",
+                                0.4217,
+                                "lastSeen",
+                                NOON,
+                                "uptimeSeconds",
+                                77L,
+                                "software",
+                                "0.1.0"));
+    }
+
+    private ClusterStatus status(String cluster, List<NodeStatus> nodes, boolean quorum) {
+        var plain = new ClusterStatus(
+                cluster,
+                Instant.now(),
+                name,
+                new NodeId(UUID.nameUUIDFromBytes(name.getBytes(java.nio.charset.StandardCharsets.UTF_8))),
+                12_345_678_901L,
+                ChangeHash.EMPTY,
+                true,
+                quorum,
+                quorum ? Optional.of(name) : Optional.empty(),
+                3,
+                1,
+                List.of(name),
+                "loopback",
+                nodes,
+                List.of(new Problem(Severity.CRITICAL, "web-2", "offline: process ended", "start it")));
+        return Examples.addTo(plain).with(Section.LEADERSHIPS, List.of(Examples.master(name)));
+    }
+}
