@@ -51,13 +51,13 @@ class ProxyIT {
                 assertTrue(get(proxyPort, "1.3.6.1.2.1.1.1.0").contains("Linux"));
                 List<String> walked = walk(proxyPort);
                 int scalars = 18;
-                int ofNodes = 3 * 12 - 5;
+                int ofNodesAndOneChange = 3 * 12 - 5 + 9;
                 int ofTheLeadership = 6;
                 int ofThePackage = 9;
                 int ofTheService = 12;
                 int ofItsInstanceActionAndCheck = 9 + 8 + 8;
                 assertEquals(
-                        scalars + ofNodes + ofTheLeadership + ofThePackage + ofTheService + ofItsInstanceActionAndCheck,
+                        scalars + ofNodesAndOneChange + ofTheLeadership + ofThePackage + ofTheService + ofItsInstanceActionAndCheck,
                         walked.size(),
                         walked::toString);
             } finally {
