@@ -57,7 +57,12 @@ class ProxyIT {
                 int ofTheService = 12;
                 int ofItsInstanceActionAndCheck = 9 + 8 + 8;
                 assertEquals(
-                        scalars + ofNodesAndOneChange + ofTheLeadership + ofThePackage + ofTheService + ofItsInstanceActionAndCheck,
+                        scalars
+                                + ofNodesAndOneChange
+                                + ofTheLeadership
+                                + ofThePackage
+                                + ofTheService
+                                + ofItsInstanceActionAndCheck,
                         walked.size(),
                         walked::toString);
             } finally {

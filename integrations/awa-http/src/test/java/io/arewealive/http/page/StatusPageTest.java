@@ -149,7 +149,9 @@ class StatusPageTest {
     }
 
     private static String html(ExampleCluster cluster, LocalState state) {
-        return new StatusPage(cluster.awa().events()).render(cluster.status(), state).html();
+        return new StatusPage(cluster.awa().events())
+                .render(cluster.status(), state)
+                .html();
     }
 
     private static String title(ExampleCluster cluster, LocalState state) {
