@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.io.InputStream;
@@ -132,7 +133,7 @@ class EarlierReleaseIT {
                 home + ":" + System.getProperty("java.class.path"),
                 program));
         command.addAll(List.of(arguments));
-        Box.Result ran = Launcher.run(home, command);
+        Box.Result ran = Launcher.run(home, LoopbackOnly.confine(command));
         assertEquals(0, ran.code(), ran::toString);
         return ran;
     }
