@@ -19,6 +19,7 @@ import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
 import io.arewealive.testkit.fake.FakeAwa;
 import io.arewealive.testkit.fake.FakeContext;
+import io.arewealive.testkit.fake.Restricted;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,20 @@ final class ExampleNode extends FakeContext {
     }
 
     private ExampleNode(FakeAwa awa, String name, List<NodeStatus> nodes) {
-        super(awa);
+        super(Restricted.to(
+                awa,
+                "status",
+                "id",
+                "settings",
+                "effective",
+                "nodes",
+                "version",
+                "changesSince",
+                "events",
+                "last",
+                "since",
+                "addListener",
+                "removeListener"));
         this.awa = awa;
         this.name = name;
         updateStatus(nodes, true);

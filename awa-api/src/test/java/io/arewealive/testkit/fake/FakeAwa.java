@@ -245,7 +245,7 @@ public final class FakeAwa implements Awa {
 
     @Override
     public NodeId id() {
-        return id;
+        return status().viewerId();
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** A log with a constant status that records the last request. */
+/** A log with fixed responses, and the status that the test gives it. */
 public final class FakeLog implements Log {
 
     public static final LogStatus STATUS = new LogStatus(

@@ -18,6 +18,7 @@ import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Statuses;
 import io.arewealive.testkit.fake.FakeAwa;
+import io.arewealive.testkit.fake.Restricted;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -165,7 +166,8 @@ public final class ExampleCluster {
                         .toList());
     }
 
+    /** Returns a node that can only be read, so a handler that changes anything fails. */
     public Awa awa() {
-        return awa;
+        return Restricted.to(awa, "status", "localState", "events", "last", "since", "log", "failover", "isLeader");
     }
 }
