@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * Seeded input for a test of a property. About every fifth value is an edge case of its domain. The seeds begin with 0,
- * or with {@code -Dawa.input.seed=N}.
+ * or with {@code -Dtest.input.seed=N}.
  */
 public final class RandomInput {
 
@@ -24,12 +24,12 @@ public final class RandomInput {
 
     /** Checks the property with this number of seeds. A failure names its seed. */
     public static void check(int tries, Consumer<RandomInput> property) {
-        long first = Long.getLong("awa.input.seed", 0);
+        long first = Long.getLong("test.input.seed", 0);
         for (long seed = first; seed < first + tries; seed++) {
             try {
                 property.accept(new RandomInput(seed));
             } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("failed with -Dawa.input.seed=" + seed + ": " + e, e);
+                throw new AssertionError("failed with -Dtest.input.seed=" + seed + ": " + e, e);
             }
         }
     }

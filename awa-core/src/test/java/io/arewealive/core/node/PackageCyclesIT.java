@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts and stops a package repeatedly, {@code -Dawa.cycles=N} times, and asserts that nothing is left behind. */
+/** Starts and stops a package repeatedly, {@code -Dtest.cycles=N} times, and asserts that nothing is left behind. */
 class PackageCyclesIT {
 
-    private static final int CYCLES = Integer.getInteger("awa.cycles", 500);
+    private static final int CYCLES = Integer.getInteger("test.cycles", 500);
 
     /** The program forks into the background, so that AWA must kill and reap it. */
     private static final String SCRIPT = """

@@ -25,14 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Kills the leader of three services in separate processes repeatedly, {@code -Dawa.takeover.kills=N} times. {@code PackageKillIT} in
+ * Kills the leader of three services in separate processes repeatedly, {@code -Dtest.takeover.kills=N} times. {@code PackageKillIT} in
  * awa-standalone tests the same with servers in less time.
  */
 @Tag("long")
 @Timeout(1_800)
 class TakeOverIT {
 
-    private static final int KILLS = Integer.getInteger("awa.takeover.kills", 2);
+    private static final int KILLS = Integer.getInteger("test.takeover.kills", 2);
 
     private final BlockingQueue<LeaderReport> reports = new LinkedBlockingQueue<>();
     private final Map<String, LeadingProcess> services = new TreeMap<>();

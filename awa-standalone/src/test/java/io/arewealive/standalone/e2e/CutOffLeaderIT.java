@@ -27,9 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("C18")
 class CutOffLeaderIT {
 
-    private static final int CUTS = Integer.getInteger("awa.faults", 25);
+    private static final int CUTS = Integer.getInteger("test.faults", 25);
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
 
     @TempDir

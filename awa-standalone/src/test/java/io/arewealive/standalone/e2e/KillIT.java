@@ -32,9 +32,9 @@ class KillIT {
     private static final int WRITERS = 2;
 
     /** The default covers each kind of round. */
-    private static final int ROUNDS = Integer.getInteger("awa.kill.rounds", 200);
+    private static final int ROUNDS = Integer.getInteger("test.kill.rounds", 200);
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final ReentrantReadWriteLock quiescence = new ReentrantReadWriteLock(true);
     private final List<Writer> writers = new ArrayList<>();

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LinearizableIT {
 
-    private static final int KILLS = Integer.getInteger("awa.kills", 100);
+    private static final int KILLS = Integer.getInteger("test.kills", 100);
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final Map<Long, String> leaders = new ConcurrentHashMap<>();
 

@@ -35,7 +35,7 @@ class ListedStartIT {
     private static final int SIZE = 3;
     private static final List<String> HOSTS = List.of("localhost", "127.0.0.1", "localhost");
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
 
     @TempDir
@@ -84,7 +84,7 @@ class ListedStartIT {
     @Test
     @Tag("long")
     void formsOneCluster50Times() throws IOException {
-        formRepeatedly(Integer.getInteger("awa.listed.rounds", 50));
+        formRepeatedly(Integer.getInteger("test.listed.rounds", 50));
     }
 
     /**
@@ -95,7 +95,7 @@ class ListedStartIT {
     @Tag("C2")
     @Tag("long")
     void electsOneMasterAfterConcurrentStart() throws IOException {
-        int times = Integer.getInteger("awa.listed.rounds", 50);
+        int times = Integer.getInteger("test.listed.rounds", 50);
         List<Long> first = new ArrayList<>();
         List<Long> agreed = new ArrayList<>();
         long masters = 0;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MembersIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int ROUNDS = Integer.getInteger("awa.rounds", 1);
+    private static final int ROUNDS = Integer.getInteger("test.rounds", 1);
 
     /** After ten periods with this many writes, the log no longer has its first entries, and a node that missed them gets a snapshot. */
     private static final int ENTRIES = 150;
@@ -44,7 +44,7 @@ class MembersIT {
     @Tag("long")
     void staysLinearizableWhileVotersChange(@TempDir Path home) throws Exception {
         try (Boxes cluster = Boxes.of(home, 4);
-                var clients = new KvClients(cluster, Long.getLong("awa.seed", System.nanoTime()))) {
+                var clients = new KvClients(cluster, Long.getLong("test.seed", System.nanoTime()))) {
             clients.awaitOperations(200);
             for (int round = 0; round < ROUNDS; round++) {
                 Box viewer = cluster.box(2);

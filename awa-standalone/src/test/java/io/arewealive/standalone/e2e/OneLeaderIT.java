@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("C19")
 class OneLeaderIT {
 
-    private static final int FAULTS = Integer.getInteger("awa.faults", 200);
+    private static final int FAULTS = Integer.getInteger("test.faults", 200);
 
     private static final int KILLS = 30;
     static final Duration LONGER_THAN_A_LEASE = Duration.ofSeconds(4);
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
 
     @TempDir

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("R17")
 class PackageCutsIT {
 
-    private static final int FAULTS = Integer.getInteger("awa.faults", 25);
+    private static final int FAULTS = Integer.getInteger("test.faults", 25);
     private static final int SIZE = 3;
     private static final String DEFINITION =
             "awa/package/db/plan {\"v\":1,\"start\":\"3s\",\"stop\":\"2s\",\"pace\":\"1s\",\"scripted\":true}";
@@ -35,7 +35,7 @@ class PackageCutsIT {
     private static final long HOUR = Duration.ofHours(1).toMillis();
     private static final int MEGABYTE = 1 << 20;
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
 
     @TempDir

@@ -26,10 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("R17")
 class PackageFaultsIT {
 
-    private static final int FAULTS = Integer.getInteger("awa.faults", 300);
-    private static final Duration LONGEST = Duration.ofMinutes(Integer.getInteger("awa.minutes", 120));
+    private static final int FAULTS = Integer.getInteger("test.faults", 300);
+    private static final Duration LONGEST = Duration.ofMinutes(Integer.getInteger("test.minutes", 120));
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
 
     @TempDir

@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("netns")
 class PartitionedHistoryIT {
 
-    private static final int OPERATIONS = Integer.getInteger("awa.operations", 10_000);
+    private static final int OPERATIONS = Integer.getInteger("test.operations", 10_000);
     private static final int CLIENTS = 2;
     private static final long DETECTION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
 
     @TempDir
     private Path home;

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class TieBreakerFaultsIT {
 
-    private static final int FAULTS = Integer.getInteger("awa.faults", 40);
+    private static final int FAULTS = Integer.getInteger("test.faults", 40);
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final Map<String, Integer> counts = new TreeMap<>();
 

@@ -26,7 +26,7 @@ class DiscoverySimulationTest {
 
     @Test
     void epochsNeverOverlap() {
-        runSeeds(0, Integer.getInteger("awa.discovery.seeds", 15));
+        runSeeds(0, Integer.getInteger("test.discovery.seeds", 15));
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random runs of the complete key-value store with all kinds of faults. {@code -Dawa.kv.seed=N} repeats a single seed. */
+/** Random runs of the complete key-value store with all kinds of faults. {@code -Dtest.kv.seed=N} repeats a single seed. */
 class KvSimulationTest {
 
     private static final int SEEDS = 30;
@@ -23,25 +23,25 @@ class KvSimulationTest {
     @Tag("R10")
     @Tag("R12")
     void responsesAreLinearizableUnderAllFaults() {
-        Long only = Long.getLong("awa.kv.seed");
+        Long only = Long.getLong("test.kv.seed");
         if (only != null) {
             System.out.println(KvChaos.run(only));
         } else {
             LongStream planted = KvPlantedBugsTest.bugs().stream()
                     .mapToLong(each -> each.bug().firstSeed());
             LongStream.concat(LongStream.of(ONCE_FAILED), planted).distinct().forEach(KvChaos::run);
-            run(1, Integer.getInteger("awa.kv.seeds", SEEDS), Long.MAX_VALUE);
+            run(1, Integer.getInteger("test.kv.seeds", SEEDS), Long.MAX_VALUE);
         }
     }
 
     @Test
     @Tag("long")
     void manySeedsAreLinearizable() {
-        long first = Long.getLong("awa.kv.first", 1_000);
+        long first = Long.getLong("test.kv.first", 1_000);
         run(
                 first,
                 Long.MAX_VALUE,
-                Duration.ofMinutes(Integer.getInteger("awa.kv.minutes", 10)).toNanos());
+                Duration.ofMinutes(Integer.getInteger("test.kv.minutes", 10)).toNanos());
     }
 
     private static void run(long first, long last, long nanos) {

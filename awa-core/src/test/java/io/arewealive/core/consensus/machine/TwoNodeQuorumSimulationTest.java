@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random runs of two nodes with a tie-breaker, with all kinds of faults. {@code -Dawa.pair.seed=N} repeats a single seed. */
+/** Random runs of two nodes with a tie-breaker, with all kinds of faults. {@code -Dtest.pair.seed=N} repeats a single seed. */
 @Tag("C18")
 class TwoNodeQuorumSimulationTest {
 
@@ -14,19 +14,19 @@ class TwoNodeQuorumSimulationTest {
 
     @Test
     void responsesAreLinearizableUnderAllFaults() {
-        Long only = Long.getLong("awa.pair.seed");
+        Long only = Long.getLong("test.pair.seed");
         if (only != null) {
             System.out.println(KvChaos.runTwoNodes(only));
         } else {
-            run(1, Integer.getInteger("awa.pair.seeds", SEEDS), Long.MAX_VALUE);
+            run(1, Integer.getInteger("test.pair.seeds", SEEDS), Long.MAX_VALUE);
         }
     }
 
     @Test
     @Tag("long")
     void manySeedsAreLinearizable() {
-        Duration time = Duration.ofMinutes(Integer.getInteger("awa.pair.minutes", 10));
-        run(Long.getLong("awa.pair.first", 10_000), Long.MAX_VALUE, time.toNanos());
+        Duration time = Duration.ofMinutes(Integer.getInteger("test.pair.minutes", 10));
+        run(Long.getLong("test.pair.first", 10_000), Long.MAX_VALUE, time.toNanos());
     }
 
     private static void run(long first, long last, long nanos) {

@@ -96,7 +96,7 @@ final class SimCluster {
     Nemesis nemesis = Nemesis.NONE;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final ArrayDeque<String> trace = new ArrayDeque<>();
-    private final boolean tracing = Boolean.getBoolean("awa.sim.trace");
+    private final boolean tracing = Boolean.getBoolean("test.sim.trace");
     private long now;
     private long number;
     private long token;
@@ -241,7 +241,7 @@ final class SimCluster {
     void trace(int node, Object what) {
         if (tracing) {
             trace.add(String.format("%10.3f ms  %d  %s", now / 1e6, node, brief(what)));
-            if (trace.size() > Integer.getInteger("awa.sim.lines", 400)) {
+            if (trace.size() > Integer.getInteger("test.sim.lines", 400)) {
                 trace.removeFirst();
             }
         }

@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random runs of the Raft engine with faults. {@code -Dawa.sim.seed=N} repeats a single seed. */
+/** Random runs of the Raft engine with faults. {@code -Dtest.sim.seed=N} repeats a single seed. */
 class SimulationTest {
 
     private static final int SEEDS = 300;
@@ -15,13 +15,13 @@ class SimulationTest {
     /** Includes the seeds with which {@link PlantedBugsTest} detects its bugs. */
     @Test
     void randomRunsViolateNoInvariant() {
-        Long only = Long.getLong("awa.sim.seed");
+        Long only = Long.getLong("test.sim.seed");
         LongStream planted = PlantedBugsTest.bugs().stream().mapToLong(PlantedBug::firstSeed);
         run(
                 only != null
                         ? LongStream.of(only)
                         : LongStream.concat(
-                                LongStream.rangeClosed(1, Integer.getInteger("awa.sim.seeds", SEEDS)), planted));
+                                LongStream.rangeClosed(1, Integer.getInteger("test.sim.seeds", SEEDS)), planted));
     }
 
     @Test

@@ -17,12 +17,12 @@ class LeaseSimulationTest {
     /** Enough to detect each planted bug. */
     private static final int SEEDS = 1_000;
 
-    /** To run a single seed, use {@code -Dawa.lease.seed=N}; to run the first N seeds, {@code -Dawa.lease.seeds=N}. */
+    /** To run a single seed, use {@code -Dtest.lease.seed=N}; to run the first N seeds, {@code -Dtest.lease.seeds=N}. */
     @Test
     @Tag("C2")
     @Tag("C8")
     void neverHasTwoLeaders() {
-        run(Integer.getInteger("awa.lease.seeds", SEEDS / 3));
+        run(Integer.getInteger("test.lease.seeds", SEEDS / 3));
     }
 
     @Test
@@ -32,7 +32,7 @@ class LeaseSimulationTest {
     }
 
     private static void run(int seeds) {
-        Long only = Long.getLong("awa.lease.seed");
+        Long only = Long.getLong("test.lease.seed");
         long leaderChanges = 0;
         long begin = System.nanoTime();
         for (long seed = only == null ? 1 : only; seed <= (only == null ? seeds : only); seed++) {

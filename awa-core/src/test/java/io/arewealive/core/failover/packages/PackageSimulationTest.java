@@ -9,12 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code -Dawa.packages.seed=N} prints the trace of one seed, and {@code -Dawa.packages.seeds=N} sets their number. */
+/** {@code -Dtest.packages.seed=N} prints the trace of one seed, and {@code -Dtest.packages.seeds=N} sets their number. */
 @Tag("R16")
 class PackageSimulationTest {
     @Test
     void keepsGuaranteesUnderRandomFaults() {
-        Long only = Long.getLong("awa.packages.seed");
+        Long only = Long.getLong("test.packages.seed");
         if (only != null) {
             trace(only);
             return;
@@ -22,7 +22,7 @@ class PackageSimulationTest {
         List<String> violations = new ArrayList<>();
         int fences = 0;
         int overlaps = 0;
-        int seeds = Integer.getInteger("awa.packages.seeds", 60);
+        int seeds = Integer.getInteger("test.packages.seeds", 60);
         for (long seed = 0; seed < seeds; seed++) {
             var simulation = new PackageSimulation(seed);
             try {

@@ -26,12 +26,12 @@ class OrdersApplicationIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
-    private static final int KILLS = Integer.getInteger("awa.kills", 30);
+    private static final int KILLS = Integer.getInteger("test.kills", 30);
     private static final String COMMAND = "java -cp 'app/*' ";
     private static final String REPORT = "the report of ";
     private static final String ORDER = "order ";
 
-    private final long seed = Long.getLong("awa.seed", System.nanoTime());
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final String address = "127.32." + random.nextInt(256) + "." + (1 + random.nextInt(254));
     private final List<Instance> all = new ArrayList<>();
