@@ -1,6 +1,7 @@
 package io.arewealive.testkit;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -121,7 +122,7 @@ public final class MySql extends DatabaseServer {
 
     @Override
     public void signal(String signal) throws IOException {
-        run(List.of("kill", "-" + signal, Long.toString(server.orElseThrow().pid())));
+        assertTrue(Processes.signal(server.orElseThrow().pid(), signal));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.arewealive.testkit;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A PostgreSQL server. */
@@ -63,14 +64,8 @@ public final class Postgres extends DatabaseServer {
     @Override
     public void signal(String signal) throws IOException {
         long postmaster = postmaster();
-        run(List.of("kill", "-" + signal, Long.toString(postmaster)));
-        String children = ProcessHandle.of(postmaster)
-                .orElseThrow()
-                .children()
-                .map(child -> Long.toString(child.pid()))
-                .collect(Collectors.joining(" "));
-        run(List.of(
-                "sh", "-c", "kill -" + signal + " " + children + " || :")); // a child may have ended in the meantime
+        assertTrue(Processes.signal(postmaster, signal));
+        ProcessHandle.of(postmaster).orElseThrow().children().forEach(child -> Processes.signal(child.pid(), signal));
     }
 
     private long postmaster() throws IOException {
@@ -81,7 +76,7 @@ public final class Postgres extends DatabaseServer {
     /** Stops responding on existing connections, as if their packets were lost. New connections are served. */
     public void silenceConnections() throws IOException {
         signal("STOP");
-        run(List.of("kill", "-CONT", Long.toString(postmaster())));
+        assertTrue(Processes.signal(postmaster(), "CONT"));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.arewealive.standalone;
 import static org.awaitility.Awaitility.await;
 
 import io.arewealive.standalone.e2e.Launcher;
+import io.arewealive.testkit.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -78,8 +79,8 @@ public final class AwaProcess implements AutoCloseable {
         return new Result(process.exitValue(), out(), err());
     }
 
-    public void signal(String name) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + name, Long.toString(pid())).start().waitFor();
+    public void signal(String name) {
+        Processes.signal(pid(), name);
     }
 
     public void kill() throws InterruptedException {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.node.NodeId;
+import io.arewealive.testkit.Processes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -68,11 +69,11 @@ final class ChildNode implements AutoCloseable {
     }
 
     void suspend() {
-        signal("STOP");
+        Processes.signal(process.pid(), "STOP");
     }
 
     void resume() {
-        signal("CONT");
+        Processes.signal(process.pid(), "CONT");
     }
 
     @Override
@@ -80,19 +81,6 @@ final class ChildNode implements AutoCloseable {
         kill();
         try {
             process.waitFor(5, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void signal(String name) {
-        try {
-            new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
-                    .inheritIO()
-                    .start()
-                    .waitFor();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

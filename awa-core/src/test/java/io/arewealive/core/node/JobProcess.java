@@ -1,11 +1,12 @@
 package io.arewealive.core.node;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.failover.Schedule;
 import io.arewealive.testkit.LoopbackOnly;
+import io.arewealive.testkit.Processes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -49,12 +50,8 @@ final class JobProcess implements AutoCloseable {
         return Files.readString(output).contains(text);
     }
 
-    void signal(String signal) throws IOException, InterruptedException {
-        assertEquals(
-                0,
-                new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid()))
-                        .start()
-                        .waitFor());
+    void signal(String signal) {
+        assertTrue(Processes.signal(process.pid(), signal));
     }
 
     /** Kills the process with {@code kill -9}. */

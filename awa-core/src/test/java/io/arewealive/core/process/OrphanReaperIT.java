@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.node.LogLines;
 import io.arewealive.core.process.guard.OneShell;
 import io.arewealive.core.process.guard.ShellFinder;
+import io.arewealive.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,11 +74,7 @@ class OrphanReaperIT {
         await().atMost(MINUTE)
                 .until(() -> shell().isPresent()); // the process may not have replaced itself with the shell yet
         ProcessHandle first = shell().orElseThrow();
-        assertEquals(
-                0,
-                new ProcessBuilder("kill", "-" + signal, first.pid() + "")
-                        .start()
-                        .waitFor());
+        assertTrue(Processes.signal(first.pid(), signal));
 
         for (int i = 0; i < 200 && first.isAlive(); i++) { // a hanging shell is noticed when its pipe is full
             String id = UUID.randomUUID().toString();

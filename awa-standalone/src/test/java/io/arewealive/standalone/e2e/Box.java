@@ -7,6 +7,7 @@ import io.arewealive.jmx.Server;
 import io.arewealive.standalone.QuickCommands;
 import io.arewealive.standalone.control.JmxServers;
 import io.arewealive.testkit.Ports;
+import io.arewealive.testkit.Processes;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -155,8 +156,8 @@ final class Box implements AutoCloseable {
         awaitEnd(LONGEST);
     }
 
-    void signal(String signal) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + signal, Long.toString(pid())).start().waitFor();
+    void signal(String signal) {
+        Processes.signal(pid(), signal);
     }
 
     /** Waits for the end of the server and returns its exit code. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.arewealive.testkit.Ports;
+import io.arewealive.testkit.Processes;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -379,12 +380,8 @@ class HeartbeatIT {
         }
     }
 
-    private static void signal(String signal, String pid) throws IOException, InterruptedException {
-        assertEquals(
-                0,
-                new ProcessBuilder("kill", "-" + signal, Long.toString(pid(pid)))
-                        .start()
-                        .waitFor());
+    private static void signal(String signal, String pid) throws IOException {
+        assertTrue(Processes.signal(pid(pid), signal));
     }
 
     private static long pid(String file) throws IOException {

@@ -9,6 +9,7 @@ import io.arewealive.standalone.AwaProcess;
 import io.arewealive.standalone.AwaProcess.Result;
 import io.arewealive.standalone.QuickCommands;
 import io.arewealive.testkit.Ports;
+import io.arewealive.testkit.Processes;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -176,9 +177,7 @@ class ServerIT {
             Result edit = awa("node", "add", "db-9", "127.1.0.9", "7809", "--data", "db-1");
             assertEquals(0, edit.code(), edit.err());
 
-            new ProcessBuilder("kill", "-INT", Long.toString(server.pid()))
-                    .start()
-                    .waitFor();
+            Processes.signal(server.pid(), "INT");
 
             assertTrue(server.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
             assertEquals(0, server.exitValue());

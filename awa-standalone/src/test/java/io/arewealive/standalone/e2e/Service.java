@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.testkit.Ports;
+import io.arewealive.testkit.Processes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -189,17 +190,7 @@ final class Service implements AutoCloseable {
     }
 
     void signal(int number, String signal) {
-        try {
-            new ProcessBuilder(
-                            "kill", "-" + signal, Long.toString(process(number).pid()))
-                    .start()
-                    .waitFor();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError(e);
-        }
+        Processes.signal(process(number).pid(), signal);
     }
 
     /** Sets the error of one instance's wall clock. */
