@@ -17,6 +17,8 @@ class DuplicateNodesIT {
     @Test
     void laterDuplicateIsReportedAndFirstNodeGetsTheFrames() {
         try (TestChannels all = TestChannels.inMemory(2)) {
+            all.openAll();
+            await().atMost(SOON).until(all::allSeeAll);
             ChannelOptions twin = all.options();
             all.add(new ChannelOptions(
                     twin.clusterName(),
@@ -30,7 +32,7 @@ class DuplicateNodesIT {
                     ChannelOptions.Transport.SHARED_LOOPBACK,
                     twin.hostChannel(),
                     twin.keys()));
-            all.openAll();
+            all.open(2);
 
             await().atMost(SOON).until(() -> !all.received(2).duplicateNodes().isEmpty());
             await().atMost(SOON).until(() -> {
