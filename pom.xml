@@ -75,16 +75,16 @@
     <awa.errors.of-tests>-Xlint:-processing</awa.errors.of-tests>
 
     <!-- Tests of minutes and hours; the profile long runs them too. Tests that need root; the profile netns runs them alone. -->
-    <awa.tests.only></awa.tests.only>
-    <awa.tests.excluded>long,netns</awa.tests.excluded>
+    <test.only></test.only>
+    <test.excluded>long,netns</test.excluded>
 
-    <awa.tests.server-forks>4</awa.tests.server-forks>
+    <test.server-forks>4</test.server-forks>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.12.10</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
     <!-- Most classes of tests end before the second compiler has paid off: it doubles what they cost. -->
-    <awa.tests.jvm>-XX:TieredStopAtLevel=1</awa.tests.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
 
     <!-- JaCoCo puts its agent here; empty where it does not run. -->
     <argLine></argLine>
@@ -411,14 +411,14 @@
             <forkCount>2</forkCount>
             <!-- The same on every machine, and what takes long does not come last. -->
             <runOrder>reversealphabetical</runOrder>
-            <groups>${awa.tests.only}</groups>
-            <excludedGroups>${awa.tests.excluded}</excludedGroups>
+            <groups>${test.only}</groups>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <!-- Whatever a test lets a process write to standard output cannot get between its results. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <argLine>@{argLine} ${awa.tests.jvm} -XX:+UseSerialGC</argLine>
+            <argLine>@{argLine} ${test.jvm} -XX:+UseSerialGC</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -426,8 +426,8 @@
           <version>3.6.0</version>
           <configuration>
             <runOrder>reversealphabetical</runOrder>
-            <groups>${awa.tests.only}</groups>
-            <excludedGroups>${awa.tests.excluded}</excludedGroups>
+            <groups>${test.only}</groups>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <!-- Whatever a test lets a process write to standard output cannot get between its results. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
             <useModulePath>false</useModulePath>
@@ -796,18 +796,18 @@
       <id>long</id>
       <properties>
         <awa.errors.of-tests>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:OFF -Xep:MemberName:OFF</awa.errors.of-tests>
-        <awa.tests.excluded>netns</awa.tests.excluded>
+        <test.excluded>netns</test.excluded>
         <!-- The heap is for the simulation of 1,000 nodes. -->
-        <awa.tests.jvm>-XX:MaxRAMPercentage=70 -XX:NewRatio=5</awa.tests.jvm>
+        <test.jvm>-XX:MaxRAMPercentage=70 -XX:NewRatio=5</test.jvm>
       </properties>
     </profile>
     <profile>
       <id>netns</id>
       <properties>
-        <awa.tests.only>netns</awa.tests.only>
-        <awa.tests.excluded></awa.tests.excluded>
+        <test.only>netns</test.only>
+        <test.excluded></test.excluded>
         <!-- All these tests use the same namespaces and addresses. -->
-        <awa.tests.server-forks>1</awa.tests.server-forks>
+        <test.server-forks>1</test.server-forks>
       </properties>
     </profile>
   </profiles>

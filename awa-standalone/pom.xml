@@ -93,7 +93,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- Servers with ports of their own (io.arewealive.testkit.Ports): mostly they wait for each other. -->
-          <forkCount>${awa.tests.server-forks}</forkCount>
+          <forkCount>${test.server-forks}</forkCount>
         </configuration>
       </plugin>
       <plugin>

@@ -58,7 +58,7 @@ class FirstStartIT {
     @Test
     @Tag("A4")
     @Tag("long")
-    void nodesOfOneListFormOneCluster50Times() throws Exception {
+    void nodesOfOneListFormOneClusterRepeatedly() throws Exception {
         formRepeatedly(50, 2);
     }
 

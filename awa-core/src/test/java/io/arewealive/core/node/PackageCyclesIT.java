@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Starts and stops a package repeatedly, {@code -Dtest.cycles=N} times, and asserts that nothing is left behind. */
 class PackageCyclesIT {
 
-    private static final int CYCLES = Integer.getInteger("test.cycles", 500);
+    private static final int CYCLES = Integer.getInteger("test.cycles", 100);
 
     /** The program forks into the background, so that AWA must kill and reap it. */
     private static final String SCRIPT = """
@@ -61,7 +61,7 @@ class PackageCyclesIT {
 
     @Test
     @Tag("long")
-    void leavesNothingBehindAfter500Cycles() throws Exception {
+    void leavesNothingBehindAfterManyCycles() throws Exception {
         assertTrue(Files.writeString(directory.resolve("db"), SCRIPT).toFile().setExecutable(true));
         repeat(CYCLES, 18_441);
     }

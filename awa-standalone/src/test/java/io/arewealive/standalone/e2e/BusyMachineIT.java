@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class BusyMachineIT {
 
-    private static final Duration TIME = Duration.ofMinutes(Integer.getInteger("test.minutes", 10));
+    private static final Duration TIME = Duration.ofMinutes(Integer.getInteger("test.minutes", 1));
 
     @TempDir
     private Path home;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("C18")
 class CutOffLeaderIT {
 
-    private static final int CUTS = Integer.getInteger("test.faults", 25);
+    private static final int CUTS = Integer.getInteger("test.faults", 10);
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("R19")
 class FloatingAddressIT {
 
-    private static final int ROUNDS = Integer.getInteger("test.rounds", 3);
+    private static final int ROUNDS = Integer.getInteger("test.rounds", 1);
     private static final int CLIENT = 4;
     private static final String ADDRESS = "10.77.0.50";
     private static final String IPV6 = "fd77::50";

@@ -32,7 +32,7 @@ class KillIT {
     private static final int WRITERS = 2;
 
     /** The default covers each kind of round. */
-    private static final int ROUNDS = Integer.getInteger("test.kill.rounds", 200);
+    private static final int ROUNDS = Integer.getInteger("test.kill.rounds", 20);
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);

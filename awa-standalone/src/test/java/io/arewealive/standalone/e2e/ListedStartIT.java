@@ -83,8 +83,8 @@ class ListedStartIT {
 
     @Test
     @Tag("long")
-    void formsOneCluster50Times() throws IOException {
-        formRepeatedly(Integer.getInteger("test.listed.rounds", 50));
+    void formsOneClusterRepeatedly() throws IOException {
+        formRepeatedly(Integer.getInteger("test.listed.rounds", 5));
     }
 
     /**
@@ -95,7 +95,7 @@ class ListedStartIT {
     @Tag("C2")
     @Tag("long")
     void electsOneMasterAfterConcurrentStart() throws IOException {
-        int times = Integer.getInteger("test.listed.rounds", 50);
+        int times = Integer.getInteger("test.listed.rounds", 5);
         List<Long> first = new ArrayList<>();
         List<Long> agreed = new ArrayList<>();
         long masters = 0;

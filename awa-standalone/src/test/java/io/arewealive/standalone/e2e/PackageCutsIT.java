@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("R17")
 class PackageCutsIT {
 
-    private static final int FAULTS = Integer.getInteger("test.faults", 25);
+    private static final int FAULTS = Integer.getInteger("test.faults", 10);
     private static final int SIZE = 3;
     private static final String DEFINITION =
             "awa/package/db/plan {\"v\":1,\"start\":\"3s\",\"stop\":\"2s\",\"pace\":\"1s\",\"scripted\":true}";

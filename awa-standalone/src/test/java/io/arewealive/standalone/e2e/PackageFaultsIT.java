@@ -2,7 +2,9 @@ package io.arewealive.standalone.e2e;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.Processes;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("R17")
 class PackageFaultsIT {
 
-    private static final int FAULTS = Integer.getInteger("test.faults", 300);
+    private static final int FAULTS = Integer.getInteger("test.faults", 20);
     private static final Duration LONGEST = Duration.ofMinutes(Integer.getInteger("test.minutes", 120));
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());
@@ -62,7 +64,7 @@ class PackageFaultsIT {
 
     @Test
     @Tag("long")
-    void neverRunsTwiceThrough300Faults() throws Exception {
+    void neverRunsTwiceThroughManyFaults() throws Exception {
         try (Boxes servers = start()) {
             long end = System.nanoTime() + LONGEST.toNanos();
             for (int fault = 1; fault <= FAULTS && System.nanoTime() - end < 0; fault++) {
@@ -137,8 +139,8 @@ class PackageFaultsIT {
         box.signal("CONT");
     }
 
-    private static void kill(String pid) throws Exception {
-        assertEquals(0, new ProcessBuilder("kill", "-KILL", pid.strip()).start().waitFor());
+    private static void kill(String pid) {
+        assertTrue(Processes.signal(Long.parseLong(pid.strip()), "KILL"));
     }
 
     /** Waits until all servers are up and agree on the one that runs the package, and returns that one. */

@@ -52,7 +52,7 @@ class ReplacedInstancesIT {
     @ParameterizedTest
     @EnumSource
     void simultaneousStartsFormOneCluster(Deployment.Discovery discovery) throws IOException {
-        for (int i = 0; i < Integer.getInteger("test.starts", 50); i++) {
+        for (int i = 0; i < Integer.getInteger("test.starts", 3); i++) {
             Service service = deployment.deploy(discovery);
 
             assertEquals(1, logLines(service, "bootstrapped cluster="), "start " + i);

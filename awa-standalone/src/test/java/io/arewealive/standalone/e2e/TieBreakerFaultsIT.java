@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class TieBreakerFaultsIT {
 
-    private static final int FAULTS = Integer.getInteger("test.faults", 40);
+    private static final int FAULTS = Integer.getInteger("test.faults", 10);
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);

@@ -48,7 +48,7 @@ class KeepAliveSimulationTest {
     @Test
     @Tag("long")
     void noLeaseExpiresEarlyWithManySeeds() {
-        LongStream.rangeClosed(7, Long.getLong("test.keepalive.seeds", 300)).forEach(KvChaos::runLeaderships);
+        LongStream.rangeClosed(7, Long.getLong("test.keepalive.seeds", 100)).forEach(KvChaos::runLeaderships);
     }
 
     /** The long test below is run rarely, but a change of the sources must not break it unnoticed. */

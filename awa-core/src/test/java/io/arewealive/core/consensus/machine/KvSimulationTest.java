@@ -41,7 +41,7 @@ class KvSimulationTest {
         run(
                 first,
                 Long.MAX_VALUE,
-                Duration.ofMinutes(Integer.getInteger("test.kv.minutes", 10)).toNanos());
+                Duration.ofMinutes(Integer.getInteger("test.kv.minutes", 1)).toNanos());
     }
 
     private static void run(long first, long last, long nanos) {

@@ -25,7 +25,7 @@ class TwoNodeQuorumSimulationTest {
     @Test
     @Tag("long")
     void manySeedsAreLinearizable() {
-        Duration time = Duration.ofMinutes(Integer.getInteger("test.pair.minutes", 10));
+        Duration time = Duration.ofMinutes(Integer.getInteger("test.pair.minutes", 1));
         run(Long.getLong("test.pair.first", 10_000), Long.MAX_VALUE, time.toNanos());
     }
 

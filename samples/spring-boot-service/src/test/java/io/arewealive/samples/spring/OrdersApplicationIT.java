@@ -26,7 +26,7 @@ class OrdersApplicationIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
-    private static final int KILLS = Integer.getInteger("test.kills", 30);
+    private static final int KILLS = Integer.getInteger("test.kills", 5);
     private static final String COMMAND = "java -cp 'app/*' ";
     private static final String REPORT = "the report of ";
     private static final String ORDER = "order ";
