@@ -99,6 +99,9 @@ final class LocalCluster {
     /** How long the handshake of a new connection takes at most. Needs {@link #keepsOrder}. */
     Duration maxHandshake = Duration.ZERO;
 
+    /** The inputs that have arrived at frozen hosts. */
+    private final Map<SimHost, List<QueuedInput>> unread = new LinkedHashMap<>();
+
     private final Map<Link, Long> lastArrival = new HashMap<>();
     private final PriorityQueue<QueuedInput> queue = new PriorityQueue<>();
     private final PriorityQueue<TimedAction> actions = new PriorityQueue<>();
@@ -325,6 +328,8 @@ final class LocalCluster {
         host.diskFailed = false;
         host.diskStalled = false;
         queue.removeIf(queued -> queued.to().equals(host.id) || isPingReplyOf(host, queued.input()));
+        unread.remove(host);
+        unread.values().forEach(inputs -> inputs.removeIf(queued -> isPingReplyOf(host, queued.input())));
         hosts.values().stream()
                 .filter(other -> connections.remove(new Link(host.id, other.id)) != null
                         && connections.remove(new Link(other.id, host.id)) != null)
@@ -529,7 +534,19 @@ final class LocalCluster {
         return Duration.ofNanos(nanos - begin);
     }
 
+    /** A host that continues receives its unread inputs within a millisecond, in any order. */
+    private void resumeHosts() {
+        for (SimHost host : List.copyOf(unread.keySet())) {
+            if (!host.frozen) {
+                for (QueuedInput queued : unread.remove(host)) {
+                    postAfter(1_000_000 - (nanos - queued.at()) % 1_000_000, host.id, queued.input());
+                }
+            }
+        }
+    }
+
     private boolean step(long end) {
+        resumeHosts();
         long next = queue.isEmpty() ? Long.MAX_VALUE : queue.peek().at();
         next = actions.isEmpty() ? next : Math.min(next, actions.peek().at());
         for (SimHost host : hosts.values()) {
@@ -558,7 +575,8 @@ final class LocalCluster {
                 continue;
             }
             if (host.frozen) {
-                inputs.forEach(input -> queue.add(new QueuedInput(nanos + 1_000_000, ++lastNumber, host.id, input)));
+                inputs.forEach(input -> unread.computeIfAbsent(host, none -> new ArrayList<>())
+                        .add(new QueuedInput(nanos, ++lastNumber, host.id, input)));
                 continue;
             }
             if (inputs.isEmpty() && host.nextStepNanos > nanos) {
