@@ -41,6 +41,11 @@ public final class Ports {
         return Stream.generate(Ports::free).limit(count).toList();
     }
 
+    /** Returns the number of the range of this JVM, which no other JVM has at the same time. */
+    public static int range() {
+        return (FIRST.getLocalPort() - MIN_PORT) / RANGE_SIZE;
+    }
+
     private static ServerSocket claim() {
         for (int port = MIN_PORT; port < MAX_PORT; port += RANGE_SIZE) {
             try {

@@ -4,6 +4,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.jmx.Server;
 import io.arewealive.node.ChangesSince;
+import io.arewealive.node.NodeTable;
 import io.arewealive.standalone.control.JmxServers;
 import io.arewealive.status.ClusterStatus;
 import java.io.FileOutputStream;
@@ -22,8 +23,8 @@ final class NamespaceClient {
     static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Path data;
     private final String name;
@@ -65,7 +66,7 @@ final class NamespaceClient {
             for (int i = 0; ; i++) {
                 CommandId id = CommandId.madeAt(0);
                 long begun = System.nanoTime();
-                Outcome outcome = attempt(id, name + "-" + i);
+                Outcome outcome = attempt(id, i);
                 lines.println(Attempt.line(begun, System.nanoTime(), id, outcome));
                 out.getFD().sync();
                 LockSupport.parkNanos(PAUSE_NANOS);
@@ -73,9 +74,13 @@ final class NamespaceClient {
         }
     }
 
-    private Outcome attempt(CommandId id, String row) {
+    /** Adds a row, or deletes the one that it has added: a growing table would make each status slower. */
+    private Outcome attempt(CommandId id, int number) {
         try (Server server = new JmxServers("test").of(data, RESPONSE_TIMEOUT)) {
-            return server.nodes().add(id, row, "127.1.0.1", 80, WRITE_TIMEOUT);
+            NodeTable table = server.nodes();
+            return table.find(name + "-" + (number - 1))
+                    .map(row -> table.delete(id, row.id(), false, WRITE_TIMEOUT))
+                    .orElseGet(() -> table.add(id, name + "-" + number, "127.1.0.1", 80, WRITE_TIMEOUT));
         } catch (RuntimeException e) {
             return new Outcome.Unknown(id, String.valueOf(e.getMessage()));
         }

@@ -1,5 +1,6 @@
 package io.arewealive.standalone.e2e;
 
+import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,7 +13,9 @@ import java.util.Optional;
  */
 final class Namespaces implements AutoCloseable {
 
-    private static final String BRIDGE = "awa-e2e";
+    /** Each JVM has its own network. Names of interfaces have at most 15 characters. */
+    private static final String BRIDGE = "awa-e2e" + Ports.range();
+
     private static final String UNUSED_ADDRESS = "02:00:00:00:00:99";
 
     private final int count;
@@ -23,7 +26,7 @@ final class Namespaces implements AutoCloseable {
         ip("link add " + BRIDGE + " type bridge");
         ip("link set " + BRIDGE + " up");
         for (int number = 1; number <= count; number++) {
-            String veth = BRIDGE + number;
+            String veth = name(number);
             ip("netns add " + name(number));
             ip("link add " + veth + " type veth peer name eth0 netns " + name(number));
             ip("link set " + veth + " master " + BRIDGE + " up");
@@ -36,7 +39,7 @@ final class Namespaces implements AutoCloseable {
     /** Returns why network namespaces cannot be used on this machine, or empty if they can. */
     static Optional<String> unavailableReason() {
         if (!"root".equals(System.getProperty("user.name"))) {
-            return Optional.of("network namespaces need root: run mvn verify -Pnetns as root");
+            return Optional.of("network namespaces need root: run .ci/long network as root");
         }
         String probe = BRIDGE + "-probe";
         Optional<String> failed = run("ip netns add " + probe).or(() -> run("ip link add " + probe + " type bridge"));
@@ -91,11 +94,11 @@ final class Namespaces implements AutoCloseable {
 
     /** Simulates a switch that lost this host: no packet reaches or leaves it, while its own network interface stays up. */
     void unplug(int number) {
-        ip("link set " + BRIDGE + number + " nomaster");
+        ip("link set " + name(number) + " nomaster");
     }
 
     void plug(int number) {
-        ip("link set " + BRIDGE + number + " master " + BRIDGE);
+        ip("link set " + name(number) + " master " + BRIDGE);
     }
 
     /** Whether a network interface of this host has the address, be it the host's own or that of a service. */
@@ -131,7 +134,7 @@ final class Namespaces implements AutoCloseable {
 
     private void remove() {
         for (int number = 1; number <= count; number++) {
-            run("ip link del " + BRIDGE + number); // the namespace releases its end with a delay
+            run("ip link del " + name(number)); // the namespace releases its end with a delay
             run("ip netns del " + name(number));
         }
         run("ip link del " + BRIDGE);

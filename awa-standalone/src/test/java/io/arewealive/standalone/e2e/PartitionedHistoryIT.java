@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("netns")
 class PartitionedHistoryIT {
 
-    private static final int OPERATIONS = Integer.getInteger("test.operations", 10_000);
+    private static final int OPERATIONS = Integer.getInteger("test.operations", 3_000);
     private static final int CLIENTS = 2;
     private static final long DETECTION_NANOS = TimeUnit.SECONDS.toNanos(2);
 

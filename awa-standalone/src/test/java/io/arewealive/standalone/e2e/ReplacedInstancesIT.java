@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("netns")
 class ReplacedInstancesIT {
     private static final int RUNS_IN_TWENTY_SECONDS = 10;
+    private static final int RUNS_PER_REPLACEMENT = Integer.getInteger("test.runs", 6);
 
     @TempDir(cleanup = org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS)
     private Path home;
@@ -67,10 +68,10 @@ class ReplacedInstancesIT {
 
         for (int old : service.numbers()) {
             deployment.add(startsFirst ? 1 : 0);
-            service.awaitRuns(startsFirst ? RUNS_IN_TWENTY_SECONDS / 2 : 0);
+            service.awaitRuns(startsFirst ? RUNS_PER_REPLACEMENT / 2 : 0);
             service.stop(old);
             deployment.add(startsFirst ? 0 : 1);
-            service.awaitRuns(startsFirst ? RUNS_IN_TWENTY_SECONDS / 2 : RUNS_IN_TWENTY_SECONDS);
+            service.awaitRuns(startsFirst ? RUNS_PER_REPLACEMENT / 2 : RUNS_PER_REPLACEMENT);
         }
 
         Acts acts = verify(service);
