@@ -85,6 +85,8 @@
 
     <!-- Most classes of tests end before the second compiler has paid off: it doubles what they cost. -->
     <test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
+    <!-- Without the second compiler the code cache is too small. Only Linux knows the last option. -->
+    <test.memory>-XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
 
     <!-- JaCoCo puts its agent here; empty where it does not run. -->
     <argLine></argLine>
@@ -407,8 +409,6 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.0</version>
           <configuration>
-            <!-- Unit tests compute, and use no port. -->
-            <forkCount>2</forkCount>
             <!-- The same on every machine, and what takes long does not come last. -->
             <runOrder>reversealphabetical</runOrder>
             <groups>${test.only}</groups>
@@ -418,7 +418,7 @@
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <argLine>@{argLine} ${test.jvm} -XX:+UseSerialGC</argLine>
+            <argLine>@{argLine} ${test.jvm} ${test.memory}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -433,7 +433,7 @@
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            <argLine>@{argLine} -XX:TieredStopAtLevel=1 ${test.memory}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -798,7 +798,7 @@
         <awa.errors.of-tests>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:OFF -Xep:MemberName:OFF</awa.errors.of-tests>
         <test.excluded>netns</test.excluded>
         <!-- The heap is for the simulation of 1,000 nodes. -->
-        <test.jvm>-XX:MaxRAMPercentage=70 -XX:NewRatio=5</test.jvm>
+        <test.jvm>-Dtest.thorough=true -XX:MaxRAMPercentage=70 -XX:NewRatio=5</test.jvm>
       </properties>
     </profile>
     <profile>
@@ -806,8 +806,7 @@
       <properties>
         <test.only>netns</test.only>
         <test.excluded></test.excluded>
-        <!-- All these tests use the same namespaces and addresses. -->
-        <test.server-forks>1</test.server-forks>
+        <test.server-forks>3</test.server-forks>
       </properties>
     </profile>
   </profiles>

@@ -21,7 +21,7 @@ class RandomHistoriesTest {
 
     @Test
     void acceptsHistoryOfSingleRegister() {
-        RandomInput.check(300, input -> {
+        RandomInput.check(Effort.of(60, 300), input -> {
             List<Operation> history = GeneratedHistory.fromSeed(input.anyLong()).operations;
 
             Linearizability.check(history).orThrow();
@@ -30,7 +30,7 @@ class RandomHistoriesTest {
 
     @Test
     void rejectsStaleRead() {
-        RandomInput.check(200, input -> {
+        RandomInput.check(Effort.of(60, 200), input -> {
             GeneratedHistory generated = GeneratedHistory.fromSeed(input.anyLong());
             Optional<List<Operation>> stale = generated.withStaleRead();
 
@@ -40,7 +40,7 @@ class RandomHistoriesTest {
 
     @Test
     void rejectsLostWrite() {
-        RandomInput.check(200, input -> {
+        RandomInput.check(Effort.of(60, 200), input -> {
             GeneratedHistory generated = GeneratedHistory.fromSeed(input.anyLong());
             Optional<List<Operation>> lost = generated.withLostWrite();
 

@@ -83,6 +83,7 @@ class DemoIT {
     }
 
     @Test
+    @Tag("long")
     void endsServersWhenDemoIsKilled() throws Exception {
         try (var demo = demo(List.of(), "--once")) {
             await().atMost(Duration.ofSeconds(60)).until(() -> demo.children().size() == 3);

@@ -38,6 +38,7 @@ class SeedIT {
     @Test
     @Tag("A2")
     @Tag("A4")
+    @Tag("long")
     void threeServersFormClusterByPrompts() throws Exception {
         int port = Ports.free();
         TerminalSession first = start("one", "\"" + port + "\"");

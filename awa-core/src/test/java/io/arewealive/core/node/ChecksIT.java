@@ -388,10 +388,10 @@ class ChecksIT {
     /** The check is sent to three nodes, which pass it on, and a third of all messages between nodes is lost. */
     @Test
     @Tag("G1")
+    @Tag("long")
     void eachOf20NodesRunsCheckOnceDespiteMessageLoss() throws Exception {
         String[] names = IntStream.range(0, 20).mapToObj(i -> "n" + i).toArray(String[]::new);
         try (var cluster = new TestCluster(directory, Transport.SHARED_LOOPBACK)
-                .with("awa.store", "none")
                 .with("awa.exec.mode", "shell")
                 .with("awa.checks.gossip-group", "3")
                 .withLongTimeout()

@@ -42,7 +42,8 @@ class ClusterIT {
     @Tag("A11")
     @Tag("long")
     void appliesConcurrentWritesInOneOrderOnAllNodes() throws Exception {
-        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(17_900, "a", "b", "c")) {
+        try (var cluster =
+                new TestCluster(directory, Transport.TCP).withDatabases().startAll(17_900, "a", "b", "c")) {
             long before = cluster.node("a").nodes().version();
             int writers = 30;
             var barrier = new CyclicBarrier(writers);
@@ -108,7 +109,8 @@ class ClusterIT {
 
     @Test
     void reportsSettingThatDiffersFromCluster() {
-        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(17_925, "a")) {
+        try (var cluster =
+                new TestCluster(directory, Transport.TCP).withDatabases().startAll(17_925, "a")) {
             Awa other = cluster.with("awa.notify.hold", "1m").start("b", 17_926, false, 17_925);
 
             awaiting()
@@ -124,7 +126,8 @@ class ClusterIT {
     @Tag("A12")
     @Tag("A8")
     void minorityRejectsWritesAndConvergesAfterPartition() {
-        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(17_910, "a", "b", "c")) {
+        try (var cluster =
+                new TestCluster(directory, Transport.TCP).withDatabases().startAll(17_910, "a", "b", "c")) {
             awaiting()
                     .until(() -> cluster.node("c").status().voters().size() == 3
                             && cluster.sees("c", "a", NodeState.ONLINE)
@@ -176,13 +179,14 @@ class ClusterIT {
 
     @Test
     @Tag("A15")
+    @Tag("long")
     void reportsThreeIsolatedNodesOf20InTime() {
         try (var cluster = new TestCluster(directory, Transport.SHARED_LOOPBACK)) {
             String[] names = new String[20];
             for (int i = 0; i < names.length; i++) {
                 names[i] = String.format("n%02d", i);
             }
-            cluster.with("awa.store", "none").startAll(17_920, names);
+            cluster.startAll(17_920, names);
             awaiting().until(() -> cluster.node("n00").status().summary().online() == 20);
             awaiting().until(() -> cluster.node("n00").status().voters().size() == 3);
             Duration timeout = Duration.ofSeconds(2);

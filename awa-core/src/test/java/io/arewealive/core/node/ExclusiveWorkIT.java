@@ -47,7 +47,7 @@ class ExclusiveWorkIT {
 
     @BeforeAll
     static void start() {
-        cluster = new TestCluster(directory, Transport.TCP).with("awa.store", "none");
+        cluster = new TestCluster(directory, Transport.TCP);
         int port = Ports.free();
         cluster.start("a", port, true, port);
         cluster.start("b", Ports.free(), false, port);

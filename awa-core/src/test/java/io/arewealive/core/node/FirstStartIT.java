@@ -59,7 +59,7 @@ class FirstStartIT {
     @Tag("A4")
     @Tag("long")
     void nodesOfOneListFormOneClusterRepeatedly() throws Exception {
-        formRepeatedly(50, 2);
+        formRepeatedly(Integer.getInteger("test.starts", 20), 2);
     }
 
     /**

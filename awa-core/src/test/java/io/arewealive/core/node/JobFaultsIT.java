@@ -41,7 +41,7 @@ class JobFaultsIT {
 
     @BeforeEach
     void start() {
-        cluster = new TestCluster(directory, Transport.TCP).with("awa.store", "none");
+        cluster = new TestCluster(directory, Transport.TCP);
         awa = cluster.start("a", port, true, port);
         cluster.awaitConverged("a");
     }

@@ -62,7 +62,7 @@ final class JobProcess implements AutoCloseable {
 
     /** Arguments: directory, name, port, port to join. The process ends with its standard input. */
     public static void main(String[] args) throws IOException {
-        try (var cluster = new TestCluster(Path.of(args[0]), Transport.TCP).with("awa.store", "none")) {
+        try (var cluster = new TestCluster(Path.of(args[0]), Transport.TCP)) {
             Awa awa = cluster.start(args[1], Integer.parseInt(args[2]), false, Integer.parseInt(args[3]));
             awa.failover().schedule(args[1], SCHEDULE, due -> {
                 System.out.println(BEGAN);

@@ -140,6 +140,7 @@ class KeysIT {
     }
 
     @Test
+    @Tag("long")
     void replacesConnectionsWithRemovedKeysUnnoticed() throws Exception {
         TestKeys keys = TestKeys.make(home.resolve("keys-taken-out"));
         SSLContext old = keys.context();
@@ -236,6 +237,7 @@ class KeysIT {
      * right keys.
      */
     @Test
+    @Tag("long")
     void memberWithForeignKeysReportsItselfAndRecovers() throws IOException {
         Path own = keys("right");
         Path copied = Files.createDirectories(home.resolve("keys-copied"));

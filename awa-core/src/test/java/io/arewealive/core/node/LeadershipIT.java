@@ -71,7 +71,7 @@ class LeadershipIT {
     /** A busy machine may exceed the timeout, but not for all candidates. */
     @Test
     void candidateClosesWithoutWaitingForItsTimeout() {
-        try (var cluster = new TestCluster(directory, Transport.TCP).with("awa.store", "none");
+        try (var cluster = new TestCluster(directory, Transport.TCP);
                 var timeouts = new LogLines("could not withdraw from all leaderships")) {
             cluster.startAll(18_305, "a", "b", "c");
             Leadership held = cluster.node("a").failover().leadership("import");

@@ -68,7 +68,7 @@ class LeftoversIT {
 
     private void cycle(int number) throws Exception {
         Path home = Files.createDirectory(directory.resolve("cycle" + number));
-        var cluster = new TestCluster(home, Transport.TCP).startAll(17_950, "a", "b");
+        var cluster = new TestCluster(home, Transport.TCP).withDatabases().startAll(17_950, "a", "b");
         assertTrue(cluster.node("a").nodes().add("x", "h", 1).isDone());
         long begin = System.nanoTime();
         cluster.node("b").close();

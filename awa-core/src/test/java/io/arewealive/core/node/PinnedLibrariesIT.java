@@ -48,6 +48,7 @@ class PinnedLibrariesIT {
     }
 
     @Test
+    @Tag("long")
     void formsClusterWithNewestLibraries() throws Exception {
         formCluster(NEWEST, THIS_JAVA, "");
     }

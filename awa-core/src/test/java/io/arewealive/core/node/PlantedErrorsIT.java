@@ -101,7 +101,8 @@ class PlantedErrorsIT {
 
     @Test
     void databaseContinuesAfterError(@TempDir Path dir) {
-        try (var cluster = new TestCluster(dir, Transport.SHARED_LOOPBACK).withClock(clock)) {
+        try (var cluster =
+                new TestCluster(dir, Transport.SHARED_LOOPBACK).withClock(clock).withDatabases()) {
             Awa a = cluster.startAll(7800, "a").node("a");
             failingThread = "awa-store-a";
             assertInstanceOf(Outcome.Done.class, add(a));

@@ -49,6 +49,7 @@ class ReplacedJavaIT {
     @ParameterizedTest
     @ValueSource(strings = {"FORK", "VFORK", "POSIX_SPAWN"})
     @Tag("R18")
+    @Tag("long")
     void packageContinuesWhenJdkIsUpdated(String mechanism) throws Exception {
         Path java = copyOfThisJava();
         Path script = Files.createDirectory(directory.resolve("packages")).resolve("db");

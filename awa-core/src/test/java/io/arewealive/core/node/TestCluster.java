@@ -72,6 +72,11 @@ final class TestCluster implements AutoCloseable {
         return with("awa.liveness.suspect", "5s");
     }
 
+    /** Gives an SQL database to the nodes that start from now on. Opening it costs more than the rest of a node. */
+    TestCluster withDatabases() {
+        return with("awa.store", "file");
+    }
+
     Path directoryOf(String name) {
         return directory.resolve(name);
     }
@@ -80,6 +85,7 @@ final class TestCluster implements AutoCloseable {
     Awa start(String name, int port, boolean first, int joinPort) {
         Map<String, String> all = new TreeMap<>(settings);
         all.putIfAbsent("awa.bind", "127.0.0.1");
+        all.putIfAbsent("awa.store", "none");
         all.put("awa.cluster", cluster);
         all.put("awa.node.name", name);
         all.put("awa.node.port", Integer.toString(port));

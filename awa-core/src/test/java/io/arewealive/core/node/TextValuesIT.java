@@ -19,9 +19,7 @@ class TextValuesIT {
 
     @Test
     void lambdaReceivesTextThatIsWrittenAfterWatchBegins(@TempDir Path directory) {
-        try (var cluster = new TestCluster(directory, Transport.TCP)
-                .with("awa.store", "none")
-                .startAll(Ports.free(), "a")) {
+        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(Ports.free(), "a")) {
             KeyValue store = cluster.node("a").keyValue();
             assertEquals(Optional.empty(), store.getText("app/city"));
             store.setText("app/city", "Bern").orElseThrow();

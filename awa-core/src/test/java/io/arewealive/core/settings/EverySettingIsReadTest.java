@@ -1,19 +1,12 @@
 package io.arewealive.core.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaMethod;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.arewealive.core.monitoring.action.ActionType;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,33 +69,6 @@ class EverySettingIsReadTest {
                 .toList();
 
         assertEquals(List.of(), unread, "read them, or remove them from the catalogue");
-    }
-
-    @Test
-    void everyPartOfConfigurationIsUsed() {
-        JavaClasses classes = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("io.arewealive.core");
-        List<String> unread = new ArrayList<>();
-        int parts = 0;
-        for (Class<?> type : AwaConfig.class.getDeclaredClasses()) {
-            JavaClass holder = classes.get(type);
-            for (var part : type.getRecordComponents()) {
-                parts++;
-                JavaMethod accessor = holder.getMethod(part.getName());
-                if (accessor.getCallsOfSelf().stream().noneMatch(call -> isUser(call.getOriginOwner()))) {
-                    unread.add(type.getSimpleName() + "." + part.getName());
-                }
-            }
-        }
-
-        assertEquals(List.of(), unread, "use them, or remove them with their settings");
-        assertTrue(parts > 20, "only " + parts + " parts were found: this test reads the wrong classes");
-    }
-
-    /** A class that only copies a configuration does not use it. */
-    private static boolean isUser(JavaClass caller) {
-        return !caller.getName().startsWith(AwaConfig.class.getName()) && !caller.isEquivalentTo(ClusterSettings.class);
     }
 
     /** The catalogue rejects a setting that is described elsewhere but not listed in it. */

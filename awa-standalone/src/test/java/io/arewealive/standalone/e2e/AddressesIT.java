@@ -37,6 +37,7 @@ class AddressesIT {
     }
 
     @Test
+    @Tag("long")
     void triesAllAddressesOfHostName() throws Exception {
         first.start("--first").awaitServing();
         Path hosts = Files.writeString(

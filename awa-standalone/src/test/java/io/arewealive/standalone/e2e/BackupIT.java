@@ -21,7 +21,7 @@ class BackupIT {
 
     @Test
     void restoresClusterOfTwoFromBackup(@TempDir Path home) throws Exception {
-        try (Boxes former = Boxes.withDatabases(home, 2)) {
+        try (Boxes former = Boxes.of(home, 2)) {
             Box source = former.box(2);
             done(source.awa("node", "add", "waiting", "127.1.0.9", "7800"));
             done(source.awa("config", "set", "awa.voters.max", "5"));
@@ -50,7 +50,7 @@ class BackupIT {
 
     /** An operator who restores before the old cluster is stopped gets an explanation and loses no data. */
     private static void restoreWhileClusterIsRunning(Path place, Path file) throws IOException {
-        try (Box early = new Box(place, "early")) {
+        try (Box early = new Box(place, "early").withoutDatabase()) {
             Box.Result restored = done(early.awa("restore", file.toString(), "--name", "db-1"));
             assertTrue(restored.out().contains("it is a new cluster"), restored::toString);
 
@@ -84,7 +84,7 @@ class BackupIT {
 
     private static void startFromBackup(Path place, long version) throws IOException {
         try (Box first = new Box(place, "db-1");
-                Box second = new Box(place, "db-2")) {
+                Box second = new Box(place, "db-2").withoutDatabase()) {
             Files.move(place.resolve("early").resolve("data"), first.data());
 
             first.start().awaitServing();

@@ -43,7 +43,7 @@ record Boxes(List<Box> boxes) implements AutoCloseable {
         return cluster.startAll(Box::startAsGroup);
     }
 
-    /** Like {@link #withDatabases}, but with cluster keys from {@code awa init}. */
+    /** Like {@link #of(Path, int)}, but with cluster keys from {@code awa init}. */
     static Boxes withKeys(Path home, int size) throws IOException {
         return withKeys(home, size, number -> "");
     }
@@ -53,6 +53,7 @@ record Boxes(List<Box> boxes) implements AutoCloseable {
         Boxes cluster = boxes(home, size);
         Box first = cluster.box(1);
         for (Box box : cluster.boxes) {
+            box.withoutDatabase();
             Box.Result made = box == first
                     ? box.awa("init", "--cluster", "awa", "--name", box.name(), "--host", "127.0.0.1")
                     : box.awa("init", "--from", first.directory().toString(), "--name", box.name());

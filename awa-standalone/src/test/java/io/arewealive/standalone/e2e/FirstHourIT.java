@@ -23,9 +23,10 @@ class FirstHourIT {
     Path home;
 
     @Test
+    @Tag("long")
     void serverUsesFilesThatInitCreated() throws Exception {
-        try (var first = new Box(home, "db-1");
-                var second = new Box(home, "db-2")) {
+        try (var first = new Box(home, "db-1").withoutDatabase();
+                var second = new Box(home, "db-2").withoutDatabase()) {
             Box.Result made = first.awa("init", "--cluster", "orders", "--name", "db-1", "--host", "127.0.0.1");
             assertEquals(0, made.code(), made::toString);
             Box.Result taken = second.awa("init", "--from", first.directory().toString(), "--name", "db-2");
@@ -49,7 +50,7 @@ class FirstHourIT {
 
     @Test
     void recordsAuthorsOfWritesAndRejectsWritesOfMonitors() throws Exception {
-        try (var box = new Box(home, "db-1")) {
+        try (var box = new Box(home, "db-1").withoutDatabase()) {
             box.start("--first").awaitServing();
             assertEquals(0, box.awa("node", "add", "db-9", "127.1.0.9", "7809").code());
             assertEquals(0, box.awa("config", "set", "awa.profile", "fast").code());

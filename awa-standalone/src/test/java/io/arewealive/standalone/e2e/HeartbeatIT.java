@@ -204,6 +204,7 @@ class HeartbeatIT {
     @Test
     @Tag("H10")
     @Tag("H12")
+    @Tag("long")
     void marksStepOfKilledNodeUnknownAndNeverRepeatsIt() throws Exception {
         String step =
                 "{do_level:'services',do_group:'job',do_action:'install',event_type:'instances',event_ip:'127.0.0.1',event_state:'running'}";
@@ -292,6 +293,7 @@ class HeartbeatIT {
 
     @Test
     @Tag("G4")
+    @Tag("long")
     void doesNotRepeatActionThatKilledItsNode() throws Exception {
         Box victim = cluster.box(3);
         Path file = Files.writeString(home.resolve("kill.json"), """

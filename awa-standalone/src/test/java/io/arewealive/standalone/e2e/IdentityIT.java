@@ -116,6 +116,7 @@ class IdentityIT {
 
     @Test
     @Tag("C13")
+    @Tag("long")
     void rejectsCopyOfDataDirectoryAndKeepsOriginal() throws Exception {
         Box original = box("db-2").start("--join", first.address()).awaitServing();
         awaitRow("db-2", original.address());

@@ -148,13 +148,10 @@ class JmxPortIT {
         assertTrue(operator.out().contains("read Cluster NodesOnline = 1"), operator::toString);
         assertTrue(operator.out().contains("received awa.table.change"), operator::toString);
 
-        Box.Result monitor = client("trust.p12", "bob", "bob-knows-this-too");
-        assertTrue(monitor.out().contains("read Cluster NodesOnline = 1"), monitor::toString);
-        assertTrue(monitor.out().contains("refused add"), monitor::toString);
-
         for (Path jdk : Jdks.all()) {
             Box.Result other = client(jdk, "trust.p12", "bob", "bob-knows-this-too");
             assertTrue(other.out().contains("read Cluster NodesOnline = 1"), () -> jdk + ": " + other);
+            assertTrue(other.out().contains("refused add"), () -> jdk + ": " + other);
         }
 
         Box.Result withoutTrust = client("", "alice", "alice-knows-this");
@@ -196,6 +193,7 @@ class JmxPortIT {
         }
         List<String> command = new ArrayList<>();
         command.add(jdk.resolve("bin").resolve("java").toString());
+        command.add("-XX:TieredStopAtLevel=1");
         if (!trust.isEmpty()) {
             command.add("-Djavax.net.ssl.trustStore=" + trust);
             command.add("-Djavax.net.ssl.trustStorePassword=changeit");
@@ -207,6 +205,7 @@ class JmxPortIT {
     private void keytool(String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        command.add("-J-XX:TieredStopAtLevel=1");
         command.addAll(List.of(arguments));
         Box.Result made = Launcher.run(box.directory(), command);
         assertEquals(0, made.code(), made::toString);

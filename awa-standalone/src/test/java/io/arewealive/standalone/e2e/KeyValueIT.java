@@ -185,6 +185,7 @@ class KeyValueIT {
 
     @Test
     @Tag("R8")
+    @Tag("long")
     void storesLargeValuesAndNonAsciiTextInAnyLocale() throws Exception {
         byte[] bytes = new byte[KvValue.MAX_BYTES];
         new Random(7).nextBytes(bytes);
@@ -258,6 +259,7 @@ class KeyValueIT {
 
     @Test
     @Tag("R12")
+    @Tag("long")
     void watchersContinueWithoutGapAfterServerFailure() throws Exception {
         var received = new CopyOnWriteArrayList<Long>();
         List<Long> written = new ArrayList<>();
@@ -301,6 +303,7 @@ class KeyValueIT {
     @Test
     @Tag("R1")
     @Tag("R6")
+    @Tag("long")
     void withoutQuorumReadsOnlyLocalCopyAndWritesNothing() {
         run(0, 1, "kv", "set", "majority", "there");
         Box survivor = cluster.box(1);

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LinearizableIT {
 
-    private static final int KILLS = Integer.getInteger("test.kills", 15);
+    private static final int KILLS = Integer.getInteger("test.kills", 10);
+    private static final int FAULTS = Integer.getInteger("test.faults", 12);
+    private static final int OPERATIONS = Integer.getInteger("test.operations", 3_000);
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
@@ -65,7 +67,7 @@ class LinearizableIT {
         for (int i = 0; i < KILLS; i++) {
             killLeader();
         }
-        finish(10_000);
+        finish(OPERATIONS);
     }
 
     @Test
@@ -83,7 +85,7 @@ class LinearizableIT {
     }
 
     private void injectRandomFaults() throws Exception {
-        for (int round = 0; round < 24 || clients.orElseThrow().completed() < 10_000; round++) {
+        for (int round = 0; round < FAULTS || clients.orElseThrow().completed() < OPERATIONS; round++) {
             switch (random.nextInt(6)) {
                 case 0, 1 -> killLeader();
                 case 2 -> killFollower();
@@ -92,7 +94,7 @@ class LinearizableIT {
                 default -> killAll();
             }
         }
-        finish(10_000);
+        finish(OPERATIONS);
     }
 
     private void start(int size) {

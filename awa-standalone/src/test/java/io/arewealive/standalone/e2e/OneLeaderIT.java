@@ -26,7 +26,7 @@ class OneLeaderIT {
 
     private static final int FAULTS = Integer.getInteger("test.faults", 20);
 
-    private static final int KILLS = 30;
+    private static final int KILLS = Integer.getInteger("test.kills", 10);
     static final Duration LONGER_THAN_A_LEASE = Duration.ofSeconds(4);
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());

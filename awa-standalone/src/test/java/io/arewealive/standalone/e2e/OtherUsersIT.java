@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class OtherUsersIT {
     private static final String OTHER_USER = "nobody";
 
     @Test
+    @Tag("long")
     void rejectsOtherUsersAndKeepsServiceFilesReadable(@TempDir Path home) throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root becomes other users");
         assumeTrue(as(home, SERVICE, "true").code() == 0, "runuser and the user " + SERVICE + " are needed");

@@ -127,6 +127,7 @@ class PackageKillIT {
     /** Models a mounted disk that is still in use: there is no process to kill. */
     @Test
     @Tag("R16")
+    @Tag("long")
     void blocksFailoverWhilePackageCannotBeStopped() throws Exception {
         Path mounted = home.resolve("mounted");
         Path script = Files.writeString(home.resolve("packages/disk"), DISK.replace("MOUNTED", mounted.toString()));
@@ -174,6 +175,7 @@ class PackageKillIT {
     /** Like most daemons, the program exits some time after its stop script signalled it. */
     @Test
     @Tag("R16")
+    @Tag("long")
     void movesSlowlyStoppingPackageWithoutAlert() throws Exception {
         Path script = Files.writeString(home.resolve("packages/late"), LATE.replace("HOME", home.toString()));
         assertTrue(script.toFile().setExecutable(true));

@@ -180,6 +180,7 @@ class PagesIT {
     }
 
     @Test
+    @Tag("long")
     void programsWork() throws Exception {
         for (Block command : commands("embedding.md")) {
             machines.execute("embedding.md", command);

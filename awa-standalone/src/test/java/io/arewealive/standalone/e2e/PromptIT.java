@@ -36,8 +36,8 @@ class PromptIT {
 
     @BeforeEach
     void prepare() {
-        box = new Box(home, "db-1");
-        other = new Box(home, "db-2");
+        box = new Box(home, "db-1").withoutDatabase();
+        other = new Box(home, "db-2").withoutDatabase();
     }
 
     @AfterEach

@@ -26,7 +26,7 @@ class RefusedStartIT {
 
     @BeforeEach
     void prepare() {
-        box = new Box(home, "db-1");
+        box = new Box(home, "db-1").withoutDatabase();
     }
 
     @AfterEach

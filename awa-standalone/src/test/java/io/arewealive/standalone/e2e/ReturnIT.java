@@ -36,6 +36,7 @@ class ReturnIT {
     @Test
     @Tag("A6")
     @Tag("A14")
+    @Tag("long")
     void showsUnsyncedTableUntilAnotherServerReturns() throws Exception {
         cluster = Boxes.of(home, 3);
         assertEquals(

@@ -95,6 +95,7 @@ class SecondFaultIT {
     }
 
     @Test
+    @Tag("long")
     void rebootDuringMaintenanceCausesNoFence() throws Exception {
         MarkerPackage disk = running("rebooted", "stop_timeout=1");
         awa("maintenance", "on", "rebooted");
@@ -129,6 +130,7 @@ class SecondFaultIT {
     }
 
     @Test
+    @Tag("long")
     void programStartedDuringMaintenanceIsStoppedBeforeTheRestart() throws Exception {
         MarkerPackage disk = running("manual", "pace=1", "restarts=1");
         awa("maintenance", "on", "manual");
@@ -144,6 +146,7 @@ class SecondFaultIT {
     }
 
     @Test
+    @Tag("long")
     void packageOnTwoNodesIsCriticalUntilItIsStopped() throws Exception {
         MarkerPackage disk = running("double", "stop_timeout=1");
         disk.set("fence-is-ignored");
@@ -163,6 +166,7 @@ class SecondFaultIT {
     }
 
     @Test
+    @Tag("long")
     void frozenPackageOfReplacedNodeIsBlockedUntilAForcedMove() throws Exception {
         MarkerPackage disk = running("frozen", "quorum_loss=freeze");
         powerOff(disk);
@@ -181,6 +185,7 @@ class SecondFaultIT {
     }
 
     @Test
+    @Tag("long")
     void supervisorStopsInOrderAndRestartedServerWaitsForIt() throws Exception {
         MarkerPackage files = running("files", "before=database", "together=database", "stop_timeout=100");
         new MarkerPackage(home, "database").set("needs-files"); // its status fails on the standbys

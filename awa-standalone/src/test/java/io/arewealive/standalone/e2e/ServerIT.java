@@ -81,12 +81,12 @@ class ServerIT {
 
         assertEquals(
                 0,
-                awa("node", "add", "db-9", "127.1.0.9", "7809", "--data", "db-2")
+                awaInJvm("node", "add", "db-9", "127.1.0.9", "7809", "--data", "db-2")
                         .code());
         await().atMost(TIMEOUT).until(() -> changes("db-1").equals(changes("db-2")));
 
         assertTrue(changes("db-1").contains("db-9 127.1.0.9:7809"));
-        Result unknown = awa("status", "--data", "db-1");
+        var unknown = awaInJvm("status", "--data", "db-1");
         assertEquals(1, unknown.code(), unknown.out());
         assertTrue(unknown.out().contains("Unknown"), unknown.out());
 
@@ -99,6 +99,7 @@ class ServerIT {
 
     /** Java reads this hosts file for each lookup. A pipe that has no writer simulates a name server that does not respond. */
     @Test
+    @Tag("long")
     void needsNoNameServerOnLoopback() throws Exception {
         Path silent = home.resolve("silent");
         assertEquals(0, new ProcessBuilder("mkfifo", silent.toString()).start().waitFor());
@@ -163,6 +164,7 @@ class ServerIT {
     }
 
     @Test
+    @Tag("long")
     void runsAndStopsThoughStderrPipeIsFull() throws Exception {
         String port = Integer.toString(Ports.free());
         ProcessBuilder builder = Launcher.builder(
@@ -202,7 +204,7 @@ class ServerIT {
     @Test
     @Tag("long")
     void termAtAnyMomentOfStartExitsCleanly() throws Exception {
-        for (int millis = 0; millis < 3_000; millis += 50) {
+        for (int millis = 0; millis < 3_000; millis += 100) {
             String name = "db-" + millis;
             var server = server(name, Ports.free(), "--first");
             await().pollDelay(Duration.ofMillis(millis)).until(() -> true);

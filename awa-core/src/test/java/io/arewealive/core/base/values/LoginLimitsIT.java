@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ class LoginLimitsIT {
                 "jdbc:mariadb://127.0.0.1:%d/x",
                 "jdbc:sqlserver://127.0.0.1:%d;encrypt=false"
             })
+    @Tag("long")
     void loginWithoutResponseTimesOut(String url) throws Exception {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             String place = url.formatted(silent.getLocalPort());

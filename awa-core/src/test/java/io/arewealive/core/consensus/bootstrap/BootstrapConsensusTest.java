@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.node.NodeId;
+import io.arewealive.testkit.Effort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("A4")
 class BootstrapConsensusTest {
 
-    private static final int SEEDS = 1_000;
+    private static final int SEEDS = Effort.of(200, 1_000);
 
     @Test
     void bootstrapsExactlyOneClusterDespiteFaults() {
@@ -45,7 +46,7 @@ class BootstrapConsensusTest {
     @ParameterizedTest
     @CsvSource({"2, 2, 1", "2, 3, 1", "3, 3, 1", "3, 5, 1", "2, 6, 6"})
     void expectedInstancesBootstrapExactlyOneClusterDespiteFaults(int expected, int running, int resolved) {
-        for (int seed = 0; seed < 50; seed++) {
+        for (int seed = 0; seed < Effort.of(15, 50); seed++) {
             var simulation = new BootstrapSimulation(seed, running, false).expecting(expected, resolved);
             simulation.runWithFaults(Duration.ofSeconds(8));
             simulation.endFaults();
@@ -80,7 +81,7 @@ class BootstrapConsensusTest {
 
     @Test
     void quorumBootstrapsClusterAndMinorityDoesNot() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < Effort.of(50, 300); seed++) {
             int size = 3 + seed % 4;
             int maxMissing = (size - 1) / 2;
 

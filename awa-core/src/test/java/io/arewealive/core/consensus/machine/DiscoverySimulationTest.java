@@ -7,6 +7,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.kv.KvWrite;
+import io.arewealive.testkit.Effort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,25 +26,16 @@ class DiscoverySimulationTest {
 
     @Test
     void epochsNeverOverlap() {
-        runSeeds(0, Integer.getInteger("test.discovery.seeds", 15));
-    }
-
-    @Test
-    @Tag("long")
-    void epochsNeverOverlapInManyRuns() {
-        runSeeds(1_000, 1_500);
-    }
-
-    private static void runSeeds(int from, int to) {
+        int seeds = Integer.getInteger("test.discovery.seeds", Effort.of(15, 200));
         int recoveries = 0;
-        for (int seed = from; seed < to; seed++) {
+        for (int seed = 0; seed < seeds; seed++) {
             try {
                 recoveries += new SeedRun(seed).run();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed + ": " + e, e);
             }
         }
-        assertTrue(recoveries > (to - from) / 4, "the faults must cause recoveries: " + recoveries);
+        assertTrue(recoveries > seeds / 4, "the faults must cause recoveries: " + recoveries);
     }
 
     private record Request(SimHost host, long number, long sentNanos) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The faults of {@link LargeClusterTest}, one after the other in the same cluster, because forming it takes most of the time. */
+@Tag("long")
 class HundredNodesTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -22,21 +23,18 @@ class HundredNodesTest {
         assertRestAndFaults(new LargeCluster(100, 1));
     }
 
-    @Tag("long")
     @Test
     void threeTiersOfObserversRestCheaplyAndFindAllFailures() {
         assertRestAndFaults(new LargeCluster(300, 1));
     }
 
     /** Each node keeps the rows and the events of all others, which takes over 9 GiB and about twelve minutes. */
-    @Tag("long")
     @Test
     void thousandNodesRestCheaplyAndFindAllFailures() {
         assumeTrue(Runtime.getRuntime().maxMemory() >= 15L << 30, "needs a heap of 15 GiB, and so 24 GiB of memory");
         assertRestAndFaults(new LargeCluster(1_000, 1));
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({"50, 3", "100, 3", "200, 4"})
     void partitionIsShownOnBothSides(int size, int seconds) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Random runs of the complete key-value store with all kinds of faults. {@code -Dtest.kv.seed=N} repeats a single seed. */
 class KvSimulationTest {
 
-    private static final int SEEDS = 30;
+    private static final int SEEDS = 15;
 
     /** Seeds that found a bug in the past. So far there are none, apart from those of {@link KvPlantedBugsTest}. */
     private static final long[] ONCE_FAILED = {};

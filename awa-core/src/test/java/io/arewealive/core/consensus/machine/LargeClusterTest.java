@@ -201,9 +201,18 @@ class LargeClusterTest {
         assertEquals(List.of(), cluster.local.host(10).snapshot().status().problems());
     }
 
-    @ParameterizedTest
-    @CsvSource({"8, 60", "21, 1140"})
-    void measuresLatencyAndClockOfAllDistantNodesInTurn(int size, int seconds) {
+    @Test
+    void measuresLatencyAndClockOfAllDistantNodesInTurn() {
+        assertAllAreMeasured(8, 60);
+    }
+
+    @Test
+    @Tag("long")
+    void measuresLatencyAndClockOfDistantNodesWithoutView() {
+        assertAllAreMeasured(21, 1_140);
+    }
+
+    private static void assertAllAreMeasured(int size, int seconds) {
         var cluster = new LargeCluster(size, 1);
 
         cluster.local.run(Duration.ofSeconds(seconds));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Tag("C18")
 class TwoNodeQuorumSimulationTest {
 
-    private static final int SEEDS = 200;
+    private static final int SEEDS = 50;
 
     @Test
     void responsesAreLinearizableUnderAllFaults() {

@@ -20,6 +20,7 @@ import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Role;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Effort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -190,7 +191,7 @@ class VoterSelectionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1, 8", "3, 2, 9"})
+    @CsvSource({"2, 1, 3", "3, 2, 4"})
     void rollingReplacementLosesNeitherQuorumNorEdits(int size, long seed, int rounds) {
         replaceOneByOne(size, seed, rounds);
     }
@@ -209,7 +210,7 @@ class VoterSelectionTest {
     @Test
     void nodeThatLeavesDuringItsPromotionIsNoVoter() {
         boolean promoted = false;
-        for (int millis = 0; millis < 1_500; millis += 7) {
+        for (int millis = 0; millis < 1_500; millis += Effort.of(35, 7)) {
             var trial = new LocalCluster(millis);
             startAll(trial, 2, Lifetime.EPHEMERAL);
             trial.start(node(3, Lifetime.EPHEMERAL), false);
@@ -229,7 +230,7 @@ class VoterSelectionTest {
 
     @Test
     void lastNodeContinuesIfTwoLeaveDuringPromotion() {
-        for (int millis = 0; millis < 1_500; millis += 7) {
+        for (int millis = 0; millis < 1_500; millis += Effort.of(35, 7)) {
             var trial = new LocalCluster(millis);
             startAll(trial, 2, Lifetime.EPHEMERAL);
             trial.start(node(3, Lifetime.EPHEMERAL), false);

@@ -2,15 +2,15 @@ package io.arewealive.core.consensus.raft;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.Effort;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random runs of the Raft engine with faults. {@code -Dtest.sim.seed=N} repeats a single seed. */
 class SimulationTest {
 
-    private static final int SEEDS = 300;
+    private static final int SEEDS = Effort.of(60, 5_000);
 
     /** Includes the seeds with which {@link PlantedBugsTest} detects its bugs. */
     @Test
@@ -22,12 +22,6 @@ class SimulationTest {
                         ? LongStream.of(only)
                         : LongStream.concat(
                                 LongStream.rangeClosed(1, Integer.getInteger("test.sim.seeds", SEEDS)), planted));
-    }
-
-    @Test
-    @Tag("long")
-    void tenThousandRunsViolateNoInvariant() {
-        run(LongStream.rangeClosed(1, 10_000));
     }
 
     private static void run(LongStream seeds) {

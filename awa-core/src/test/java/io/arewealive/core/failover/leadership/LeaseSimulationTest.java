@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.arewealive.core.consensus.raft.PlantedBug;
+import io.arewealive.testkit.Effort;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -22,13 +23,7 @@ class LeaseSimulationTest {
     @Tag("C2")
     @Tag("C8")
     void neverHasTwoLeaders() {
-        run(Integer.getInteger("test.lease.seeds", SEEDS / 3));
-    }
-
-    @Test
-    @Tag("long")
-    void neverHasTwoLeadersInThousandsOfRuns() {
-        run(5_000);
+        run(Integer.getInteger("test.lease.seeds", Effort.of(60, 3_000)));
     }
 
     private static void run(int seeds) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.Effort;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +23,7 @@ class PackageSimulationTest {
         List<String> violations = new ArrayList<>();
         int fences = 0;
         int overlaps = 0;
-        int seeds = Integer.getInteger("test.packages.seeds", 60);
+        int seeds = Integer.getInteger("test.packages.seeds", Effort.of(20, 300));
         for (long seed = 0; seed < seeds; seed++) {
             var simulation = new PackageSimulation(seed);
             try {
@@ -35,7 +36,7 @@ class PackageSimulationTest {
         }
         assertEquals(List.of(), violations);
         assertTrue(
-                fences > seeds / 4 && overlaps > 0,
+                fences > seeds / Effort.of(10, 4) && overlaps > 0,
                 "too few hard cases: " + fences + " fences, " + overlaps + " overlaps");
     }
 

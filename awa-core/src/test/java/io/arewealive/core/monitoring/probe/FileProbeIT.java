@@ -65,6 +65,7 @@ class FileProbeIT {
     /** Runs in a JVM whose heap is much smaller than the file. */
     @Test
     @Tag("G6")
+    @Tag("long")
     void searchesFileLargerThanMemory() throws Exception {
         Path huge = directory.resolve("huge");
         long size = 2L << 30;

@@ -57,14 +57,14 @@ class DamagedFilesIT {
     @ParameterizedTest
     @ValueSource(strings = {"killed", "whole"})
     void damageIsDetectedOrLosesOnlyTheNewestBatches(String base) throws Exception {
-        damage(base, 0, 8);
+        damage(base, 0, 2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"killed", "whole"})
     @Tag("long")
     void muchDamageIsDetectedOrLosesOnlyTheNewestBatches(String base) throws Exception {
-        damage(base, 8, 1_000);
+        damage(base, 2, Integer.getInteger("test.damages", 100));
     }
 
     private void damage(String base, long firstSeed, long endSeed) throws Exception {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class DiskFullIT {
     /** HSQLDB buffers 16 KiB of its log, which is as much as 20 changes need. */
     @ParameterizedTest
     @ValueSource(ints = {1, 21})
+    @Tag("long")
     void refusesWritesUntilThereIsSpaceAgain(int changesPerBatch) throws Exception {
         start(changesPerBatch);
         limitFiles(1_000);

@@ -74,6 +74,7 @@ class FileStoreIT extends TableStoreContract {
     }
 
     @Test
+    @Tag("long")
     void fileShrinksWhenMostEventsHaveExpired() throws Exception {
         TableStore store = open();
         Path file = data.resolve("db").resolve("awa.data");

@@ -18,6 +18,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,6 +27,7 @@ class SummerTimeIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"Europe/Berlin", "Australia/Lord_Howe"})
+    @Tag("long")
     void storesTimesOfTheRepeatedHourCorrectly(String zone) throws Exception {
         assertEquals("sound", writeAndRead("jdbc:h2:mem:summer;DB_CLOSE_DELAY=-1", zone));
     }

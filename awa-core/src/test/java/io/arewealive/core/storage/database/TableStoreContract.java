@@ -11,6 +11,7 @@ import io.arewealive.event.EventStream;
 import io.arewealive.node.ChangeHash;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests of every store with a database, regardless of where it is stored. */
@@ -156,6 +157,7 @@ abstract class TableStoreContract {
     }
 
     @Test
+    @Tag("long")
     void deletesChangesUpToTheFloorInPortions() throws Exception {
         open();
         for (int i = 0; i < 12; i++) {

@@ -28,7 +28,7 @@ class FileLogCrashTest {
     @Test
     @Tag("long")
     void losesNothingAcknowledgedInManyCrashes() {
-        run(1000, 100_000);
+        run(1000, Long.getLong("test.log.seeds", 20_000));
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class DirectoryTieBreakerTest extends TieBreakerContract {
     }
 
     @Test
+    @Tag("long")
     void deletesOldRecordsButNeverReusesTheirNumbers() throws Exception {
         UUID cluster = new UUID(7, 7);
         TieBreaker tieBreaker = open();
