@@ -27,6 +27,9 @@ final class MemberConnections {
         /** Returns the logical addresses of all processes that are known to have listened at a peer. */
         Set<Address> addressesAt(Address peer);
 
+        /** Returns the peers at which processes of these nodes are known to have listened. */
+        List<Address> peersOf(Set<NodeId> nodes);
+
         boolean isConnectedTo(Address peer);
 
         /** Closes the connection and drops the packets that wait for it. */
@@ -60,8 +63,20 @@ final class MemberConnections {
         return added;
     }
 
-    /** Closes the connections to former members that are lost. */
-    void closeLost() {
+    /**
+     * Closes the connections to lost nodes outside the view. A node may have connected again after a partition, and be lost again before the
+     * views have merged. Its connection would then stall until the next retransmission of TCP, long after the network has healed.
+     */
+    void closeLost(Set<NodeId> newlyLost) {
+        List<Address> peers = connections.peersOf(newlyLost);
+        synchronized (this) {
+            former.addAll(peers);
+            former.removeAll(current);
+        }
+        closeLost();
+    }
+
+    private void closeLost() {
         takeLost().forEach(connections::disconnect);
     }
 

@@ -280,13 +280,25 @@ final class TcpTransport extends TP
             getTimer().execute(() -> routes.peersOf(newlyLost).forEach(this::disconnect));
         }
         wakeTimerIfSenior();
-        getTimer().execute(memberConnections::closeLost);
+        getTimer().execute(() -> memberConnections.closeLost(newlyLost));
     }
 
     @Override
     public void disconnect(Address peer) {
         queues.clear((PhysicalAddress) peer);
         server.ifPresent(each -> each.drop(peer));
+    }
+
+    @Override
+    public List<Address> peersOf(Set<NodeId> nodes) {
+        return new HashSet<>(logical_addr_cache.keySet())
+                .stream()
+                        .filter(address -> NodeAddress.of(address)
+                                .filter(found -> nodes.contains(found.node()))
+                                .isPresent())
+                        .<Address>map(logical_addr_cache::get)
+                        .filter(Objects::nonNull)
+                        .toList();
     }
 
     @Override

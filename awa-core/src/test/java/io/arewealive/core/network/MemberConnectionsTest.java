@@ -40,6 +40,18 @@ class MemberConnectionsTest {
     }
 
     @Test
+    void closesConnectionOfNodeThatIsLostAgainBeforeTheViewsHaveMerged() {
+        setInView(false);
+        lose(node);
+        transport.disconnected.clear(); // it has connected again
+        connections.setLost(Set.of());
+
+        lose(node);
+
+        assertEquals(List.of(peer), transport.disconnected);
+    }
+
+    @Test
     void keepsConnectionOfNodeThatHasReturnedToTheView() {
         setInView(false);
         assertFalse(connections.isMember(peer));
@@ -68,13 +80,18 @@ class MemberConnectionsTest {
 
     private void lose(NodeId lost) {
         assertEquals(Set.of(lost), connections.setLost(Set.of(lost)));
-        connections.closeLost();
+        connections.closeLost(Set.of(lost));
     }
 
     private final class OnePeer implements MemberConnections.Connections {
         private final Set<Address> addresses = new HashSet<>();
         private final List<Address> disconnected = new ArrayList<>();
         private boolean isInView;
+
+        @Override
+        public List<Address> peersOf(Set<NodeId> nodes) {
+            return nodes.contains(node) ? List.of(peer) : List.of();
+        }
 
         @Override
         public List<Address> memberPeers() {

@@ -1,12 +1,14 @@
 package io.arewealive.standalone.e2e;
 
 import static io.arewealive.standalone.e2e.Hosts.printMillis;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,6 +56,21 @@ class PartitionIT {
             }
             hosts.awaitHealthy();
             hosts.assertNothingLost();
+        }
+    }
+
+    /** The second partition ends in a long pause between two retransmissions of TCP, which are about 6 and 13 seconds after its start. */
+    @Test
+    void partitionThatFollowsAnotherAtOnceHealsInTime() throws Exception {
+        try (var hosts = new Hosts(home, 3)) {
+            startThree(hosts);
+            for (int seconds : List.of(4, 8, 8)) {
+                hosts.network().isolate(3);
+                await().pollDelay(Duration.ofSeconds(seconds))
+                        .atMost(Box.LONGEST)
+                        .until(() -> true);
+                hosts.heal();
+            }
         }
     }
 
