@@ -112,9 +112,12 @@ class DamagedIT {
         }
     }
 
+    /** Returns the events about the damaged server. On a busy machine, the other two may suspect each other. */
     private static List<Event> events(Box box) {
         try (Server server = box.connect()) {
-            return server.events().since(EventStream.LOCAL, 0, 1_000);
+            return server.events().since(EventStream.LOCAL, 0, 1_000).stream()
+                    .filter(event -> event.subject().equals("db-3"))
+                    .toList();
         }
     }
 

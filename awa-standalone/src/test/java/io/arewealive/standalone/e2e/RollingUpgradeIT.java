@@ -19,8 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Replaces three servers of an earlier release by current ones, one after the other, while commands of both versions write. The earlier
- * release is built from the history of this source tree, or is the {@code bin/awa} that {@code -Dtest.earlier} names.
+ * Replaces three servers of an earlier release by current ones, one after the other, while commands of both versions write.
  */
 @Tag("long")
 @Timeout(900)

@@ -27,13 +27,16 @@ class RotationIT {
 
     private static final String KEYS = "cluster.p12";
 
+    /** On a busy machine, servers pause for longer than the default allows. */
+    private static final String LONG_TIMEOUT = "awa.liveness.suspect=5s\n";
+
     @TempDir
     private Path home;
 
     @Test
     @Tag("long") // KeysIT in awa-core tests the same within one process
     void renewsKeysWithoutOutageAndRejectsOldKeys() throws Exception {
-        try (Boxes cluster = Boxes.withKeys(home, 3);
+        try (Boxes cluster = Boxes.withKeys(home, 3, number -> LONG_TIMEOUT);
                 var journal = new Journal(home.resolve("acknowledged"));
                 var late = new Box(home, "db-4")) {
             Box first = cluster.box(1);

@@ -74,7 +74,8 @@ final class PackageSimulation {
     }
 
     private void breakScript(SimHost victim) {
-        SimHost.Word word = SimHost.Word.values()[random.nextInt(SimHost.Word.values().length)];
+        List<SimHost.Word> words = List.of(SimHost.Word.values());
+        SimHost.Word word = words.get(random.nextInt(words.size()));
         for (SimHost host : word == SimHost.Word.FENCE ? cluster.members() : List.of(victim)) {
             host.log("has a broken " + word);
             host.behaviors.put(word, random.nextBoolean() ? SimHost.Behavior.FAIL : SimHost.Behavior.HANG);
