@@ -43,7 +43,9 @@ record CertificateExpiry(Duration least, Optional<Path> trust) {
         return Stream.concat(Stream.of(end(own)), issuer.stream())
                 .min(Comparator.naturalOrder())
                 .filter(end -> end.isBefore(limit))
-                .map(end -> Finding.of(StateCode.CERTIFICATE_ENDS, "the certificate is valid until " + end))
+                .map(end -> Finding.of(
+                        StateCode.CERTIFICATE_ENDS,
+                        "the certificate" + (end.equals(end(own)) ? "" : " of its issuer") + " is valid until " + end))
                 .orElse(Finding.RUNNING);
     }
 

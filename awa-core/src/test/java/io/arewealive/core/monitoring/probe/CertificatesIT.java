@@ -99,10 +99,11 @@ class CertificatesIT {
                 new CertificateExpiry(least, Optional.of(pem("authority"))).check(Instant.now(), chain));
         for (Optional<Path> other : List.of(Optional.of(pem("spare")), Optional.<Path>empty())) {
             assertEquals(
-                    StateCode.CERTIFICATE_ENDS,
-                    new CertificateExpiry(least, other)
-                            .check(Instant.now(), chain)
-                            .code());
+                    Finding.of(
+                            StateCode.CERTIFICATE_ENDS,
+                            "the certificate of its issuer is valid until "
+                                    + ((X509Certificate) chain[1]).getNotAfter().toInstant()),
+                    new CertificateExpiry(least, other).check(Instant.now(), chain));
         }
     }
 
