@@ -136,13 +136,18 @@ public final class PackageProblems {
                             Severity.CRITICAL,
                             "package " + view.name(),
                             "it may still run on " + node + ", so no other node starts it: "
-                                    + each.problem().orElse(PackageSection.UNKNOWN_ON_LOST_NODE),
+                                    + each.problem().orElse(PackageSection.UNKNOWN_ON_LOST_NODE)
+                                    + (each.failedFences() > 0
+                                                    && view.namesake(each).isPresent()
+                                            ? "; the fence is not repeated, because another node has its name"
+                                            : ""),
                             remedy);
                 });
     }
 
     private static String force(PackageView view) {
-        return "make sure that it does not run there, and then: awa package move " + view.name() + " NODE --force";
+        return (view.status().quorum() ? "" : "restore the quorum, ")
+                + "make sure that it does not run there, and then: awa package move " + view.name() + " NODE --force";
     }
 
     private static Optional<Problem> overruled(PackageView view) {

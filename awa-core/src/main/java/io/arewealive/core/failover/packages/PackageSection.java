@@ -7,6 +7,7 @@ import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -51,7 +52,13 @@ public final class PackageSection {
         Optional<String> problem = awaited.filter(any -> isHalting || reported.state() == PackageState.STARTING)
                 .map(each -> "it is not known yet to be stopped on " + view.nameOf(each))
                 .or(reported::problem);
-        return with(reported, isHalting ? PackageState.HALTING : reported.state(), node, reported.token(), problem);
+        return with(
+                reported,
+                isHalting ? PackageState.HALTING : reported.state(),
+                node,
+                reported.token(),
+                reported.since(),
+                problem);
     }
 
     private static PackageStatus withObstacle(PackageStatus reported, PackageView view, Presence obstacle) {
@@ -65,10 +72,14 @@ public final class PackageSection {
                     state,
                     reported.node(),
                     reported.token(),
+                    reported.since(),
                     Optional.of("it may also run on " + node + ": " + why));
         }
         OptionalLong token = view.hasLease(obstacle) ? reported.token() : OptionalLong.empty();
-        return with(reported, PackageState.BLOCKED, Optional.of(node), token, Optional.of(why));
+        Optional<Instant> since = reported.state() != PackageState.BLOCKED && view.isLost(obstacle.node())
+                ? view.row(obstacle.node()).map(NodeStatus::since)
+                : reported.since();
+        return with(reported, PackageState.BLOCKED, Optional.of(node), token, since, Optional.of(why));
     }
 
     private static PackageStatus with(
@@ -76,13 +87,14 @@ public final class PackageSection {
             PackageState state,
             Optional<String> node,
             OptionalLong token,
+            Optional<Instant> since,
             Optional<String> problem) {
         return new PackageStatus(
                 status.name(),
                 state,
                 node,
                 token,
-                status.since(),
+                since,
                 status.candidates(),
                 status.addresses(),
                 status.why(),

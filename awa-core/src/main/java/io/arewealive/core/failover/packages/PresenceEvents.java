@@ -37,7 +37,7 @@ record PresenceEvents(PackageView view, Presence presence) {
             case PRESUMED, OVERRULED -> " counts as stopped on ";
             case STARTED, CHECKING, FOUND, STOP_FAILED, UNANSWERED -> " is no longer blocked on ";
         };
-        return event(Severity.INFO, state(), what + node());
+        return event(Severity.INFO, state(), what + view.describe(presence));
     }
 
     private PackageState state() {

@@ -14,6 +14,7 @@ import io.arewealive.failover.PackageChange;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.show.Words;
+import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -73,6 +74,47 @@ class PackageScenariosTest {
                         .filter(line -> line.contains("db runs on") && line.contains("after"))
                         .map(line -> line.substring(line.indexOf("after")))
                         .toList());
+    }
+
+    @Test
+    void frozenPackageIsBlockedSinceTheLossOfItsNode() {
+        beginBlocked("freeze");
+
+        assertEquals(
+                cluster.view().row(holder.id).map(NodeStatus::since),
+                cluster.shown().since());
+    }
+
+    @Test
+    void adviceSaysThatForceNeedsAQuorum() {
+        beginBlocked("freeze");
+        cluster.hosts.get(2).powerOff();
+        cluster.run(10);
+
+        assertLinesMatch(
+                List.of("start n1; or restore the quorum, .* --force"),
+                PackageProblems.of(List.of(cluster.shown()), cluster.records(), cluster.status(cluster.hosts.get(1)))
+                        .stream()
+                        .map(Problem::remedy)
+                        .toList());
+    }
+
+    @Test
+    void replacedNodeIsNotMistakenForItsSuccessor() {
+        beginBlocked("stop");
+        cluster.replace(holder);
+        cluster.run(30);
+        assertLinesMatch(
+                List.of(".*; the fence is not repeated, because another node has its name"),
+                cluster.criticalProblems());
+
+        holder.powerOff();
+        assertTrue(cluster.change(PackageChange.move(NAME, "n2").forced(true)));
+        cluster.run(20);
+
+        assertTrue(
+                cluster.trace.stream().anyMatch(line -> line.contains("db counts as stopped on the former n1")),
+                cluster.trace::toString);
     }
 
     @Test
