@@ -86,6 +86,7 @@ public final class MySql extends DatabaseServer {
                 "--no-defaults",
                 "--datadir=" + data(),
                 "--bind-address=127.0.0.1",
+                "--loose-mysqlx=0", // would listen on all addresses
                 "--port=" + port,
                 "--socket=" + home.resolve("s"),
                 "--pid-file=" + home.resolve("pid")));

@@ -20,6 +20,7 @@ class MariaDbDiscoveryTableIT extends DiscoveryTableContract {
 
     @Override
     String createUser() {
-        return "CREATE USER app";
+        // Without any right in the database, the user could not connect to it.
+        return "BEGIN NOT ATOMIC CREATE USER app; GRANT SHOW VIEW ON awa.* TO app; END";
     }
 }
