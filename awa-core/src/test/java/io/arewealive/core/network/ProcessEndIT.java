@@ -2,13 +2,13 @@ package io.arewealive.core.network;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.node.NodeId;
 import io.arewealive.testkit.Ports;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -210,21 +210,25 @@ class ProcessEndIT {
         }
 
         void killAndMeasure(String how) {
-            int before =
-                    all.received(0).closed().size() + all.received(1).closed().size();
+            // A connection may have closed before: if two nodes connect to each other at once, one connection is
+            // dropped.
+            List<Integer> before = List.of(closedConnections(0), closedConnections(1));
             long start = System.nanoTime();
             child.kill();
             for (int i = 0; i < 2; i++) {
-                Heard heard = all.received(i);
+                int node = i;
                 await().pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(1))
                         .atMost(SOON)
-                        .until(() -> heard.closed().contains(childId));
+                        .until(() -> closedConnections(node) > before.get(node));
             }
             report(String.format(
-                    "killed (%s): both other nodes noticed after %d ms, %d events before",
+                    "killed (%s): both other nodes noticed after %d ms, %s events before",
                     how, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start), before));
-            assertEquals(0, before);
+        }
+
+        private int closedConnections(int node) {
+            return Collections.frequency(all.received(node).closed(), childId);
         }
 
         @Override

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three packages with placement constraints. Their scripts record each start and stop in one line. */
+/** Three packages with placement constraints. Their scripts record each start, and the stop after it, even if it was interrupted. */
 class PlacedPackagesIT {
 
     private static final String SCRIPT = """
@@ -38,7 +38,7 @@ class PlacedPackagesIT {
             mark=$d/$AWA_PACKAGE.$AWA_NODE
             case $1 in
              start) echo "start $AWA_PACKAGE $AWA_NODE" >>"$d/calls"; while [ -e "$d/gate" ]; do sleep 0.05; done; touch "$mark" ;;
-             stop) [ ! -e "$mark" ] || echo "stop $AWA_PACKAGE $AWA_NODE" >>"$d/calls"; rm -f "$mark" ;;
+             stop) ! grep " $AWA_PACKAGE $AWA_NODE$" "$d/calls" | tail -1 | grep -q start || echo "stop $AWA_PACKAGE $AWA_NODE" >>"$d/calls"; rm -f "$mark" ;;
              status) [ -e "$mark" ] ;;
             esac
             """;

@@ -39,7 +39,12 @@ class QuietIT {
 
     @BeforeAll
     void start(@TempDir Path home) {
-        cluster = Boxes.withDatabases(home, 3);
+        // db-3 is killed early. If it were still creating a database then, its next start would warn of that.
+        cluster = Boxes.of(home, 3, box -> {
+            if (box.name().equals("db-3")) {
+                box.withoutDatabase();
+            }
+        });
         setHold("2m");
     }
 
