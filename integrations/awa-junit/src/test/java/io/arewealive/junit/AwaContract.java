@@ -181,9 +181,9 @@ abstract class AwaContract {
         Duration time = Duration.ofSeconds(3);
 
         assertTrue(failover().tryRun("slow", time, token -> {
-            failover().tryLock("timer", time).orElseThrow();
+            assertTrue(failover().tryLock("timer", time).isPresent());
             letLeasesRun(time);
-            failover().awaitLock("timer", SECOND, LIMIT).acquired().orElseThrow();
+            assertTrue(failover().awaitLock("timer", SECOND, LIMIT).acquired().isPresent());
             assertInstanceOf(LockAttempt.LockedElsewhere.class, failover().attemptLock("slow", HOUR));
         }));
     }

@@ -121,7 +121,7 @@ class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
                 Duration.ofHours(1).plusSeconds(1),
                 Duration.ZERO);
 
-        getLockProvider().lock(configuration).orElseThrow();
+        assertTrue(getLockProvider().lock(configuration).isPresent());
 
         await().atMost(Duration.ofMinutes(1)).until(() -> isFree("late"));
     }
