@@ -270,7 +270,7 @@ class ActionsIT {
                 .toList();
 
         assertEquals(20, ids.stream().distinct().count());
-        assertEquals(ids, actions(a).stream().map(ActionStatus::id).toList());
+        awaiting().until(() -> actions(a).stream().map(ActionStatus::id).toList(), ids::equals);
         command(a, "{level:'actions',command:{action:'cancel',group:" + ids.get(0) + "}}");
         awaiting().until(() -> actions(b).isEmpty());
     }

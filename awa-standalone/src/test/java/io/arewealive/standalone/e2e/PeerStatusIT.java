@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.storage.log.KnownNodes;
-import io.arewealive.standalone.QuickCommands;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -177,8 +176,7 @@ class PeerStatusIT {
         List<String> arguments = new ArrayList<>(
                 List.of("status", "--data", cluster.box(3).data().toString()));
         arguments.addAll(List.of(options));
-        var run = QuickCommands.run(directory, arguments.toArray(String[]::new));
-        var shown = new Box.Result(run.code(), run.out(), run.err());
+        Box.Result shown = Launcher.run(directory, Launcher.command(arguments.toArray(String[]::new)));
         outputs.add(shown.toString());
         return shown;
     }

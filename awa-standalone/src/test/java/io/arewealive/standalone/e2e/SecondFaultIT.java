@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class SecondFaultIT {
     private static Box holder;
 
     private final List<MarkerPackage> packages = new ArrayList<>();
-    private List<String> suspended = List.of();
+    private List<Long> suspended = List.of();
 
     @BeforeAll
     static void start() {
@@ -261,7 +262,7 @@ class SecondFaultIT {
         holder.signal("STOP");
         ProcessHandle server = ProcessHandle.of(holder.pid()).orElseThrow();
         suspended = Stream.concat(server.descendants(), Stream.of(server))
-                .map(each -> Long.toString(each.pid()))
+                .map(ProcessHandle::pid)
                 .toList();
         signalSuspended("STOP");
     }
@@ -273,13 +274,8 @@ class SecondFaultIT {
         disk.clear("on.db-3");
     }
 
-    private void signalSuspended(String signal) throws Exception {
-        if (!suspended.isEmpty()) {
-            new ProcessBuilder(Stream.concat(Stream.of("kill", "-" + signal), suspended.stream())
-                            .toList())
-                    .start()
-                    .waitFor();
-        }
+    private void signalSuspended(String signal) {
+        suspended.forEach(pid -> Processes.signal(pid, signal));
         suspended = signal.equals("STOP") ? suspended : List.of();
     }
 

@@ -23,7 +23,7 @@ class PackageSimulationTest {
         List<String> violations = new ArrayList<>();
         int fences = 0;
         int overlaps = 0;
-        int seeds = Integer.getInteger("test.packages.seeds", Effort.of(20, 300));
+        int seeds = Integer.getInteger("test.packages.seeds", Effort.of(60, 300));
         for (long seed = 0; seed < seeds; seed++) {
             var simulation = new PackageSimulation(seed);
             try {
@@ -36,7 +36,7 @@ class PackageSimulationTest {
         }
         assertEquals(List.of(), violations);
         assertTrue(
-                fences > seeds / Effort.of(10, 4) && overlaps > 0,
+                fences > seeds / 4 && overlaps > 0,
                 "too few hard cases: " + fences + " fences, " + overlaps + " overlaps");
     }
 
