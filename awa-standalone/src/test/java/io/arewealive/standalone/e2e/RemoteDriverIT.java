@@ -113,11 +113,16 @@ class RemoteDriverIT {
 
     private void assertNeverTwoAtOnce() throws IOException {
         String acting = "";
+        String last = "";
+        String log = Files.readString(home.resolve("acts"));
         long token = 0;
         for (String[] act : acts()) {
             if (act[1].equals("start")) {
                 assertEquals("", acting, () -> "two at once: " + String.join(" ", act));
-                assertTrue(Long.parseLong(act[3]) > token, () -> "a token that is not new: " + String.join(" ", act));
+                // After a late response of its server, a driver stops and starts again within one leadership.
+                long least = act[2].equals(last) ? token : token + 1;
+                assertTrue(Long.parseLong(act[3]) >= least, "a token that is not new:\n" + log);
+                last = act[2];
                 acting = act[2];
                 token = Long.parseLong(act[3]);
             } else if (act[2].equals(acting)) {
