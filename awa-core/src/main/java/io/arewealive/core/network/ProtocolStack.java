@@ -2,7 +2,7 @@ package io.arewealive.core.network;
 
 import io.arewealive.core.network.ChannelOptions.Advertised;
 import io.arewealive.core.network.ChannelOptions.Listen;
-import java.net.Inet4Address;
+import io.arewealive.core.security.OwnAddress;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -53,8 +53,7 @@ final class ProtocolStack {
     }
 
     /** Sets the address that the transport binds to and the address that it advertises to other nodes. */
-    static void configureAddresses(TcpTransport tcp, ChannelOptions options)
-            throws UnknownHostException, SocketException {
+    static void configureAddresses(TcpTransport tcp, ChannelOptions options) throws UnknownHostException {
         Listen listen = options.listen();
         InetAddress bind = InetAddress.getByName(listen.host());
         tcp.setBindAddr(bind);
@@ -145,11 +144,7 @@ final class ProtocolStack {
         }
     }
 
-    private static InetAddress localAddress() throws SocketException {
-        return NetworkInterface.networkInterfaces()
-                .flatMap(NetworkInterface::inetAddresses)
-                .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
-                .findFirst()
-                .orElse(InetAddress.getLoopbackAddress());
+    private static InetAddress localAddress() throws UnknownHostException {
+        return InetAddress.getByName(OwnAddress.choose(List.of()).text());
     }
 }

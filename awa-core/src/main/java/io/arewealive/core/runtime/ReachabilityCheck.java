@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.step.Input;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
@@ -28,12 +29,17 @@ public final class ReachabilityCheck implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 300;
     private static final int MAX_ATTEMPTS = 8;
 
+    /** The kernel gives up a connection after 3 s at the earliest, which Java reports like a refusal. Only a pause lets that happen. */
+    private static final long MAX_REFUSAL_NANOS = Duration.ofMillis(2_500).toNanos();
+
     private final Mailbox mailbox;
+    private final Threads threads;
     private final ThreadPoolExecutor workers;
 
     /** Creates a check whose threads are started on demand and end when idle. */
     public ReachabilityCheck(Threads threads, Mailbox mailbox) {
         this.mailbox = mailbox;
+        this.threads = threads;
         this.workers = new RejectingExecutor(
                 threads.factory("awa-reachability-" + threads.node()),
                 MAX_THREADS,
@@ -78,23 +84,21 @@ public final class ReachabilityCheck implements AutoCloseable {
         NONE
     }
 
-    private static Answer connect(InetSocketAddress place) {
+    /** The texts of the exceptions are of no use, because the C library translates them. */
+    private Answer connect(InetSocketAddress place) {
+        long startNanos = threads.nowNanos();
         try (var socket = new Socket()) {
             socket.connect(place, TIMEOUT_MILLIS);
             return awaitClose(socket);
         } catch (ConnectException e) {
-            return mentions(e, "refused") ? Answer.REFUSED : Answer.NONE;
+            return threads.nowNanos() - startNanos < MAX_REFUSAL_NANOS ? Answer.REFUSED : Answer.NONE;
+        } catch (NoRouteToHostException e) {
+            return Answer.NONE;
         } catch (SocketException e) {
-            return mentions(e, "reset")
-                    ? Answer.HUNG_UP
-                    : Answer.NONE; // the reset arrived before this side had noticed the connection
+            return Answer.HUNG_UP; // a reset may have arrived before this side had noticed the connection
         } catch (IOException e) {
             return Answer.NONE;
         }
-    }
-
-    private static boolean mentions(IOException e, String word) {
-        return String.valueOf(e.getMessage()).contains(word);
     }
 
     /**

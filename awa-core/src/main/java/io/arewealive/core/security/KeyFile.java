@@ -1,5 +1,6 @@
 package io.arewealive.core.security;
 
+import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.security.InitException.Reason;
 import java.io.ByteArrayInputStream;
@@ -80,7 +81,7 @@ final class KeyFile {
         } catch (AccessDeniedException e) {
             throw new InitException(
                     Reason.BAD_INPUT,
-                    "user " + System.getProperty("user.name") + " may not read " + e.getFile()
+                    "user " + Ownership.processUser() + " may not read " + e.getFile()
                             + "; change its owner to the user of the server with chown",
                     e);
         } catch (IOException | GeneralSecurityException e) {

@@ -108,7 +108,7 @@ final class KeyMaker {
     }
 
     private void run(Path file, String password, List<String> what) throws IOException {
-        Path tool = javaHome.resolve("bin").resolve("keytool");
+        Path tool = javaHome.resolve("bin").resolve(toolName(System.getProperty("os.name", "")));
         if (!Files.isExecutable(tool)) {
             throw new InitException(
                     Reason.INCOMPLETE,
@@ -125,13 +125,17 @@ final class KeyMaker {
             Thread.currentThread().interrupt();
             throw new InitException(Reason.REFUSED, "interrupted while the keys were created", e);
         } finally {
-            process.destroyForcibly();
+            process.toHandle().destroyForcibly(); // unlike that of Process, this leaves the output open
         }
         if (process.exitValue() != 0) {
             byte[] said = process.getInputStream().readNBytes(MAX_OUTPUT_BYTES);
             throw new InitException(
                     Reason.REFUSED, tool + " failed: " + new String(said, StandardCharsets.UTF_8).strip());
         }
+    }
+
+    static String toolName(String system) {
+        return system.startsWith("Windows") ? "keytool.exe" : "keytool";
     }
 
     private static Process process(Path tool, Path file, String password, List<String> what) throws IOException {
@@ -161,6 +165,8 @@ final class KeyMaker {
                 PASSWORD));
         command.addAll(what);
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        // Agents in these options would open the ports that this process already has.
+        builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         builder.environment().put(PASSWORD, password);
         Process process = builder.start();
         process.getOutputStream().close();

@@ -11,6 +11,7 @@ import java.net.SocketException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The address at which other machines reach this one.
@@ -23,6 +24,9 @@ public record OwnAddress(String text, String why) {
     /** An address that is never assigned (RFC 5737). It selects the default route; nothing is sent to it. */
     private static final InetSocketAddress UNASSIGNED_ADDRESS = new InetSocketAddress("192.0.2.1", 9);
 
+    /** The same for IPv6 (RFC 3849). */
+    private static final InetSocketAddress UNASSIGNED_IPV6 = new InetSocketAddress("2001:db8::1", 9);
+
     /**
      * Returns the local address of the route to other nodes.
      *
@@ -30,17 +34,27 @@ public record OwnAddress(String text, String why) {
      *     address
      */
     public static OwnAddress choose(List<String> peers) {
+        return choose(peers, OwnAddress::localAddressTowards);
+    }
+
+    /** A default route can start at a link-local address that other hosts do not reach, as that for IPv4 in some IPv6 pods. */
+    static OwnAddress choose(List<String> peers, Function<InetSocketAddress, Optional<InetAddress>> routes) {
         for (String peer : peers) {
             InetSocketAddress address = parse(peer);
             if (!address.isUnresolved()) {
-                Optional<String> local = localAddressTowards(address);
+                Optional<String> local = routes.apply(address)
+                        .filter(own -> !own.isLinkLocalAddress()
+                                || address.getAddress().isLinkLocalAddress())
+                        .map(OwnAddress::plain);
                 if (local.isPresent()) {
                     return new OwnAddress(local.get(), "the route to " + peer + " starts there");
                 }
             }
         }
-        return localAddressTowards(UNASSIGNED_ADDRESS)
-                .map(local -> new OwnAddress(local, "the default route starts there"))
+        return routes.apply(UNASSIGNED_ADDRESS)
+                .flatMap(local -> local.isLinkLocalAddress() ? routes.apply(UNASSIGNED_IPV6) : Optional.of(local))
+                .filter(local -> !local.isLinkLocalAddress() && !local.isLoopbackAddress())
+                .map(local -> new OwnAddress(plain(local), "the default route starts there"))
                 .or(() -> all().stream()
                         .findFirst()
                         .map(first -> new OwnAddress(first, "the first address of this machine other than loopback")))
@@ -90,13 +104,11 @@ public record OwnAddress(String text, String why) {
         return new InetSocketAddress(host, UNASSIGNED_ADDRESS.getPort());
     }
 
-    private static Optional<String> localAddressTowards(InetSocketAddress address) {
+    private static Optional<InetAddress> localAddressTowards(InetSocketAddress address) {
         try (var socket = new DatagramSocket()) {
             socket.connect(address);
             InetAddress local = socket.getLocalAddress();
-            return local.isAnyLocalAddress() || (local.isLoopbackAddress() && address.equals(UNASSIGNED_ADDRESS))
-                    ? Optional.empty()
-                    : Optional.of(plain(local));
+            return local.isAnyLocalAddress() ? Optional.empty() : Optional.of(local);
         } catch (IOException | UncheckedIOException e) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.arewealive.core.settings;
 
+import io.arewealive.core.base.files.Ownership;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -25,7 +26,7 @@ public final class FileOwnerCheck {
         try {
             PosixFileAttributes about = Files.readAttributes(file, PosixFileAttributes.class, links);
             String owner = about.owner().getName();
-            String user = System.getProperty("user.name", "");
+            String user = Ownership.processUser();
             if (!owner.equals("root") && !owner.equals(user)) {
                 return Optional.of(file + " belongs to " + owner + "; it must belong to root or " + user);
             }

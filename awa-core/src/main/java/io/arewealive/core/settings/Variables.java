@@ -1,5 +1,6 @@
 package io.arewealive.core.settings;
 
+import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.files.SmallFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -104,7 +105,7 @@ final class Variables {
         } catch (AccessDeniedException e) {
             throw new MissingValueException(
                     true,
-                    "names a file that user " + System.getProperty("user.name")
+                    "names a file that user " + Ownership.processUser()
                             + " may not read; run this as the user of the server, or change the owner of the file with chown");
         } catch (IOException | InvalidPathException e) {
             throw new MissingValueException(true, "names a file that cannot be read (" + e + ")");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks whether the port of a node accepts connections, with real sockets and real processes. */
 @Timeout(300)
-class ReachabilityCheckIT {
+public class ReachabilityCheckIT {
 
     private static final NodeId PEER = new NodeId(new UUID(0, 7));
     private static final int KILLS = 5;
@@ -52,6 +52,13 @@ class ReachabilityCheckIT {
         reachability.check(dial(port));
 
         awaitRefused();
+    }
+
+    /** For a process with another locale. */
+    public static void assertRefusalIsRecognized() throws Exception {
+        var test = new ReachabilityCheckIT();
+        test.reportsRefusedConnection();
+        test.close();
     }
 
     @Test

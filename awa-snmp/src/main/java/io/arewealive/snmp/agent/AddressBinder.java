@@ -3,6 +3,8 @@ package io.arewealive.snmp.agent;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
@@ -47,21 +49,28 @@ final class AddressBinder {
      */
     void start() throws IOException {
         Map<String, IOException> failures = listen();
-        for (IOException failure : failures.values()) {
-            if (isTaken(failure) || isForbidden(failure)) {
-                throw failure;
+        for (Map.Entry<String, IOException> failure : failures.entrySet()) {
+            if (isCausedByPort(failure)) {
+                throw failure.getValue();
             }
         }
         report(failures);
         socket.setPeriodicTask(CHECK_INTERVAL, () -> report(listen()));
     }
 
-    static boolean isTaken(IOException e) {
-        return String.valueOf(e.getMessage()).contains("in use");
+    /** Only the text, which the C library may translate, tells a privileged port from one that is in use. */
+    static boolean isTaken(IOException e, int port) {
+        return e instanceof BindException
+                && (port >= 1024 || String.valueOf(e.getMessage()).contains("in use"));
     }
 
-    private static boolean isForbidden(IOException e) {
-        return String.valueOf(e.getMessage()).contains("ermission denied");
+    /** Returns whether this machine has the address, so that the port is the cause of a failure. */
+    private static boolean isCausedByPort(Map.Entry<String, IOException> failure) {
+        try (var any = new DatagramSocket(0, InetAddress.getByName(failure.getKey()))) {
+            return any.isBound() && failure.getValue() instanceof BindException;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Listens on all addresses that are available now, and returns the others with the reason. */
@@ -100,7 +109,7 @@ final class AddressBinder {
         // machine has
         // Other failures are ignored: the address has just been removed, or the system still checks whether another
         // machine uses it.
-        failures.values().removeIf(failure -> !isTaken(failure) && !isForbidden(failure));
+        failures.entrySet().removeIf(failure -> !isCausedByPort(failure));
         if (all.size() > MAX_ADDRESSES) {
             failures.put(
                     all.get(MAX_ADDRESSES).getHostAddress(),
@@ -127,7 +136,7 @@ final class AddressBinder {
                     "snmp",
                     "the agent of " + node + " does not listen on " + first.getKey() + others + ", UDP port " + port
                             + ": " + first.getValue().getMessage(),
-                    isTaken(first.getValue())
+                    isCausedByPort(first)
                             ? "end the process that uses the port, or set awa.snmp.port to a free one"
                             : "set awa.snmp.bind to an address of this machine, or assign this address to it; AWA tries"
                                     + " again every "

@@ -85,8 +85,10 @@ public final class EngineFile {
                 channel.force(true);
             }
             Files.move(part, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-            try (var channel = FileChannel.open(directory)) {
-                channel.force(true);
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // Windows cannot open it
+                try (var channel = FileChannel.open(directory)) {
+                    channel.force(true);
+                }
             }
         } catch (IOException e) {
             LOG.warn("{} cannot be written; the agent runs nevertheless: {}", directory.resolve(NAME), e.toString());

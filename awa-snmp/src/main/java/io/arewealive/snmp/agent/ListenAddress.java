@@ -36,7 +36,7 @@ public record ListenAddress(String host, OptionalInt port) {
                     throw e;
                 }
             } catch (IOException e) {
-                if (!AddressBinder.isTaken(e)) {
+                if (!AddressBinder.isTaken(e, candidate)) {
                     throw new StartException(
                             Reason.INCOMPLETE,
                             "the SNMP agent cannot listen on " + host + ", port " + candidate + ": " + e.getMessage()

@@ -1,5 +1,6 @@
 package io.arewealive.standalone.control;
 
+import io.arewealive.core.base.files.Ownership;
 import io.arewealive.jmx.RemoteAwa;
 import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.jmx.RemoteAwaException.Reason;
@@ -104,7 +105,7 @@ public final class JmxServers implements Servers {
     }
 
     private static String accessDeniedMessage(RunFiles files, Path data) {
-        String user = System.getProperty("user.name", "");
+        String user = Ownership.processUser();
         try {
             PosixFileAttributes about =
                     Files.readAttributes(Files.isReadable(data) ? files.directory() : data, PosixFileAttributes.class);

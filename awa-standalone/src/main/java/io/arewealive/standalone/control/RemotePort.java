@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.rmi.NoSuchObjectException;
 import java.rmi.Remote;
@@ -135,10 +136,18 @@ final class RemotePort implements AutoCloseable {
         }
     }
 
+    /** Tells a missing address from a port that is not available. The text of the exception depends on the locale. */
+    private static boolean canListenOn(String host) {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
+            return socket.isBound();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private static StartException failure(Settings settings, IOException e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof BindException
-                    && String.valueOf(cause.getMessage()).contains("in use")) {
+            if (cause instanceof BindException && canListenOn(settings.bind())) {
                 return new StartException(
                         Reason.PORT_IN_USE,
                         "awa.jmx.port: " + settings + " is in use; stop the other process, or configure another"

@@ -295,6 +295,21 @@ class LauncherScriptIT {
         assertFalse(Files.exists(home.resolve("lib/awa.lock")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"Linux, VFORK", "Darwin, FORK"})
+    void choosesLaunchMechanismThatTheSystemHas(String system, String mechanism) throws IOException {
+        assertTrue(Files.writeString(work.resolve("uname"), "#!/bin/sh\necho " + system + "\n")
+                .toFile()
+                .setExecutable(true));
+
+        Run run = run(
+                Map.of("JAVA_HOME", fakeJdk("17.0.1"), "AWA_CDS", "off", "PATH", work + ":" + System.getenv("PATH")),
+                awa.toString(),
+                "status");
+
+        assertTrue(run.out().contains("launchMechanism=" + mechanism), run::toString);
+    }
+
     private Run run(Map<String, String> environment, String... command) {
         return Run.of(work, environment, List.of(command));
     }

@@ -2,12 +2,14 @@ package io.arewealive.core.base.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Operations on whole directory trees. */
+/** Operations on directories. */
 public final class Directories {
 
     private Directories() {}
@@ -23,6 +25,20 @@ public final class Directories {
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
+        }
+    }
+
+    /** Syncs a directory, also on an interrupted thread. */
+    public static void sync(Path directory) throws IOException {
+        sync(directory, System.getProperty("os.name", ""));
+    }
+
+    /** Windows cannot open a directory as a file, and keeps names in its journal. */
+    static void sync(Path directory, String system) throws IOException {
+        if (!system.startsWith("Windows")) {
+            try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(directory, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
         }
     }
 }

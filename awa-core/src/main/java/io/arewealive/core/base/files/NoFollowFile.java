@@ -78,7 +78,7 @@ public record NoFollowFile(BasicFileAttributes attributes, SeekableByteChannel c
     private static boolean isOurs(Path directory) throws IOException {
         var attributes = Files.readAttributes(directory, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         String owner = attributes.owner().getName();
-        return (owner.equals("root") || owner.equals(System.getProperty("user.name")))
+        return (owner.equals("root") || owner.equals(Ownership.processUser()))
                 && !attributes.permissions().contains(PosixFilePermission.GROUP_WRITE)
                 && !attributes.permissions().contains(PosixFilePermission.OTHERS_WRITE);
     }

@@ -45,6 +45,12 @@ public final class Ownership {
         }
     }
 
+    /** Returns the user of this process as the owner of a file would be named: by its number, if it has no entry in the user database. */
+    public static String processUser() {
+        String name = System.getProperty("user.name", "?");
+        return name.equals("?") ? owner(Path.of("/proc/self")).orElse(name) : name;
+    }
+
     /** Returns whether this process runs as root. */
     public static boolean isRoot() {
         return ROOT.equals(System.getProperty("user.name"));

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.core.settings.FileOwnerCheck;
@@ -55,9 +56,7 @@ record ControlScript(String name, Path file, String node, Optional<ControlFile> 
             return ControlFile.read(file);
         } catch (AccessDeniedException e) {
             throw new IOException(
-                    file + " may not be read by user " + System.getProperty("user.name")
-                            + "; change its owner or its mode",
-                    e);
+                    file + " may not be read by user " + Ownership.processUser() + "; change its owner or its mode", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.core.monitoring.check;
 
+import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.base.thread.AsyncLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -171,9 +172,7 @@ final class ActionLedger {
         lines++;
         if (isNew) {
             Files.move(place, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            try (FileChannel directory = FileChannel.open(to.toAbsolutePath().getParent())) {
-                directory.force(true);
-            }
+            Directories.sync(to.toAbsolutePath().resolveSibling("."));
             lines = runExpiryMillis.size() + lastActionMillis.size();
         }
         hasIncompleteLine = false;

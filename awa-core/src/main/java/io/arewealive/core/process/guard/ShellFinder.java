@@ -1,6 +1,7 @@
 package io.arewealive.core.process.guard;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
@@ -70,7 +71,9 @@ public final class ShellFinder {
         Process process = start(name, argument, output, environment);
         try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(script))) {
             OutputStream pipe = process.getOutputStream();
-            in.transferTo(pipe);
+            // The script may come from a checkout with Windows line ends.
+            pipe.write(
+                    new String(in.readAllBytes(), UTF_8).replace("\r\n", "\n").getBytes(UTF_8));
             pipe.write("end\n".getBytes(US_ASCII));
             pipe.flush();
             return process;

@@ -2,6 +2,7 @@ package io.arewealive.core.storage.log;
 
 import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
+import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
@@ -391,7 +392,7 @@ public final class DataDirectory implements AutoCloseable {
             return new StartException(
                     Reason.DATA_NOT_WRITABLE,
                     "the data directory " + directory + " cannot be written: " + why + "; make sure that the user "
-                            + System.getProperty("user.name") + " can write there and that there is free space,"
+                            + Ownership.processUser() + " can write there and that there is free space,"
                             + " or configure another directory (awa.data)",
                     e);
         }

@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.log;
 
+import io.arewealive.core.base.files.Directories;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -123,12 +124,7 @@ public final class RealDisk implements Disk {
 
     @Override
     public void forceDirectory() throws IOException {
-        if (directory.getFileSystem().getSeparator().equals("\\")) {
-            return; // not possible on Windows, which keeps names in its journal
-        }
-        try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Directories.sync(directory);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.arewealive.core.storage.tiebreaker;
 
+import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ final class DirectoryTieBreaker implements TieBreaker {
                     StandardOpenOption.CREATE_NEW,
                     StandardOpenOption.SYNC);
             Files.createLink(target, temporary);
-            forceDirectory();
+            Directories.sync(directory);
             return true;
         } catch (FileAlreadyExistsException e) {
             return Files.exists(temporary)
@@ -95,12 +95,6 @@ final class DirectoryTieBreaker implements TieBreaker {
                             temporary, target); // the response of a file server may be lost, and the call be repeated
         } finally {
             Files.deleteIfExists(temporary);
-        }
-    }
-
-    private void forceDirectory() throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 
