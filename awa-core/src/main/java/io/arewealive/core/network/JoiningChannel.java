@@ -13,8 +13,11 @@ final class JoiningChannel extends JChannel {
     private final Supplier<Address> addresses;
 
     JoiningChannel(List<Protocol> protocols, Supplier<Address> addresses) throws Exception {
-        super(protocols);
+        super(false);
         this.addresses = addresses;
+        var stack = new ConfiguredStack();
+        prot_stack = stack.setChannel(this);
+        stack.assemble(protocols);
     }
 
     @Override

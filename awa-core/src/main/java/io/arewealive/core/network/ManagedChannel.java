@@ -130,11 +130,6 @@ final class ManagedChannel implements FrameLink {
             protocols.addAll(ProtocolStack.upperProtocols(options.timing(), suspicion, membership));
             JoiningChannel assembled =
                     new JoiningChannel(protocols, () -> NodeAddress.create(options.self(), options.incarnation()));
-            if (transport instanceof TcpTransport tcp) {
-                ProtocolStack.configureAddresses(
-                        tcp, options); // again, because JGroups has just overwritten it with system properties such as
-                // -Djgroups.bind_addr
-            }
             assembled.setName(options.nodeName());
             assembled.setReceiver(new Receiver() {
                 @Override

@@ -16,18 +16,28 @@ final class TieBreakerLog {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
+    /** While two nodes restart, each waits for the other for a while. */
+    private static final long START_NANOS = Duration.ofSeconds(30).toNanos();
+
     private final String node;
     private final LongSupplier nanos;
     private String lastMessage = "";
     private long lastMessageNanos;
+    private final long startNanos;
+    private boolean hasHadQuorum;
 
     TieBreakerLog(String node, LongSupplier nanos) {
         this.node = node;
         this.nanos = nanos;
+        this.startNanos = nanos.getAsLong();
     }
 
     /** Logs a change. If the text of the same problem changes, it is logged at most once a minute. */
     void update(ClusterStatus status) {
+        hasHadQuorum |= status.quorum();
+        if (!hasHadQuorum && nanos.getAsLong() - startNanos < START_NANOS) {
+            return;
+        }
         String now = status.problems().stream()
                 .filter(problem -> problem.subject().equals("witness") && problem.severity() != Severity.INFO)
                 .findFirst()
@@ -36,7 +46,11 @@ final class TieBreakerLog {
         boolean isDue =
                 now.isEmpty() != lastMessage.isEmpty() || nanos.getAsLong() - lastMessageNanos > LOG_INTERVAL_NANOS;
         if (!now.equals(lastMessage) && isDue) {
-            LOG.warn("node={} {}", node, now.isEmpty() ? "the tie-breaker works again" : now);
+            if (now.isEmpty()) {
+                LOG.info("node={} the tie-breaker works again", node);
+            } else {
+                LOG.warn("node={} {}", node, now);
+            }
             lastMessage = now;
             lastMessageNanos = nanos.getAsLong();
         }

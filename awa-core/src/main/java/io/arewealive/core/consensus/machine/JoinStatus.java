@@ -30,6 +30,7 @@ final class JoinStatus {
     private Set<String> unresolvedAddresses = Set.of();
     private String lastMessage = "";
     private long nextNanos;
+    private boolean hasLogged;
 
     JoinStatus(
             MachineContext context,
@@ -57,10 +58,13 @@ final class JoinStatus {
         }
         String reason = reason();
         if (!reason.equals(lastMessage)) {
-            lastMessage = reason;
+            // With a database, an ordinary start may wait for former instances.
+            boolean isExpected = usesDatabase() && !hasLogged;
+            hasLogged = true;
+            lastMessage = isExpected ? "" : reason;
             nextNanos = context.now.nanos() + REPORT_INTERVAL_NANOS;
             context.emit(new Effect.LogLine(
-                    Severity.WARNING,
+                    isExpected ? Severity.INFO : Severity.WARNING,
                     "has not joined a cluster yet: " + reason + (usesDatabase() ? "; " + remedy() : "")));
         }
     }
