@@ -34,6 +34,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +44,7 @@ import org.snmp4j.smi.OID;
 
 /** Queries the agent with the programs of Net-SNMP. */
 @SuppressWarnings("try") // agents only need to be open
+@EnabledOnOs(OS.LINUX)
 class AgentIT {
 
     private static final String ROOT = Mib.DEFAULT_ROOT;

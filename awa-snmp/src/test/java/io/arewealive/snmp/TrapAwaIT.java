@@ -24,10 +24,13 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends notifications through a real snmptrapd to the command file of Nagios. */
 @SuppressWarnings("try") // agents only need to be open
+@EnabledOnOs(OS.LINUX)
 class TrapAwaIT {
 
     private static final String SNMPTRAPD = "/usr/sbin/snmptrapd";

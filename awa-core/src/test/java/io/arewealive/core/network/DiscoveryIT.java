@@ -15,8 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** How nodes discover each other. */
+@EnabledOnOs(OS.LINUX)
 class DiscoveryIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -14,9 +14,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Processes that are killed or suspended, as observed by two nodes in this JVM. */
 @Timeout(300)
+@EnabledOnOs(OS.LINUX)
 class ProcessEndIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

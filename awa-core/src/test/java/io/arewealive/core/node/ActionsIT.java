@@ -31,10 +31,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts and stops services and an instance by actions of two nodes. Each service runs as long as a file with its name exists. */
 @TestInstance(Lifecycle.PER_CLASS)
+@EnabledOnOs(OS.LINUX)
 class ActionsIT {
 
     private static final String HOST = "127.0.0.102";

@@ -42,9 +42,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs checks on several nodes in this JVM. Their repair actions change files. */
+@EnabledOnOs(OS.LINUX)
 class ChecksIT {
 
     @TempDir

@@ -22,9 +22,12 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The wall clock of one host jumps by hours, forward and back. The status reports it, and nothing else changes. */
+@EnabledOnOs(OS.LINUX)
 class ClockJumpIT {
 
     private static final Set<EventType> DISTURBANCES = EnumSet.of(EventType.NODE_STATUS, EventType.LEADER);

@@ -33,9 +33,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bootstraps clusters with real sockets and files. */
+@EnabledOnOs(OS.LINUX)
 class FirstStartIT {
 
     @TempDir

@@ -32,10 +32,13 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clusters with keys. They admit nodes that have the keys, reject nodes with no keys or others, and continue while their keys are renewed. */
 @Tag("A20")
+@EnabledOnOs(OS.LINUX)
 class KeysIT {
 
     @TempDir

@@ -13,9 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator has stopped during maintenance stays stopped. The program runs as long as a file exists. */
+@EnabledOnOs(OS.LINUX)
 class MaintenanceRepairsIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -23,9 +23,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faulty code of an application and bad records are shown, and affect nothing else that the node monitors. */
+@EnabledOnOs(OS.LINUX)
 class MonitoringIsolationIT {
 
     @TempDir

@@ -46,6 +46,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Attacks on real nodes over TCP. A control in each test shows that the attack reaches the node, or that it would work otherwise. */
 @Tag("A20")
 @Timeout(300)
+@EnabledOnOs(OS.LINUX)
 class OutsiderIT {
 
     private static final int TWO_BILLION = 1_900_000_000;

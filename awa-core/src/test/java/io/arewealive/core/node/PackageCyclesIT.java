@@ -23,9 +23,12 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts and stops a package repeatedly, {@code -Dtest.cycles=N} times, and asserts that nothing is left behind. */
+@EnabledOnOs(OS.LINUX)
 class PackageCyclesIT {
 
     private static final int CYCLES = Integer.getInteger("test.cycles", 100);

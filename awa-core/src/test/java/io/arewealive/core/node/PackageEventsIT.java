@@ -19,9 +19,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The events of a package that starts on no node. Similar keys that belong to no package are ignored. */
+@EnabledOnOs(OS.LINUX)
 class PackageEventsIT {
 
     @TempDir

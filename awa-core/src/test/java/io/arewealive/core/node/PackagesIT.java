@@ -32,9 +32,12 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a package on up to three nodes of one machine. Its program takes a lock, so that two running at once would be detected. */
+@EnabledOnOs(OS.LINUX)
 class PackagesIT {
 
     private static final String SCRIPT = """

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * supported JGroups, and the versions of Spring Boot 4 with EclipseLink 5. A node with one of these sets joins a node with the current
  * libraries.
  */
+@EnabledOnOs(OS.LINUX)
 class PinnedLibrariesIT {
 
     private static final Path OLDEST = Path.of("target/pinned");

@@ -27,9 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three packages with placement constraints. Their scripts record each start, and the stop after it, even if it was interrupted. */
+@EnabledOnOs(OS.LINUX)
 class PlacedPackagesIT {
 
     private static final String SCRIPT = """

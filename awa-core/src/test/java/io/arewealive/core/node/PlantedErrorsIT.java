@@ -26,11 +26,14 @@ import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Injects errors into the threads of a node, by the clock and the disk that the application provides, and by listeners. */
+@EnabledOnOs(OS.LINUX)
 class PlantedErrorsIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);

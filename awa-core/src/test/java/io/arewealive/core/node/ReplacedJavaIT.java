@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A security update replaces the JDK while a node runs. Java starts programs through a helper in the JDK, and the new helper rejects the
  * running JVM. That is no failure of the node's packages, so they continue to run.
  */
+@EnabledOnOs(OS.LINUX)
 class ReplacedJavaIT {
 
     private static final String SERVICE = """

@@ -25,10 +25,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands of operators for the scheduled checks of a node, and their effect on status and events. */
 @Tag("G13")
+@EnabledOnOs(OS.LINUX)
 class ScheduledChecksIT {
 
     @TempDir

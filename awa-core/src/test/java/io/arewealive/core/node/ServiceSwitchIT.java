@@ -22,10 +22,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes of the master that go wrong. Each test has its own group of three services, of which the first is the master. */
 @TestInstance(Lifecycle.PER_CLASS)
+@EnabledOnOs(OS.LINUX)
 class ServiceSwitchIT {
 
     private static final List<String> GROUPS = List.of("open", "undo", "late", "race", "half", "hand", "twin");

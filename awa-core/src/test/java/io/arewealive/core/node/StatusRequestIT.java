@@ -33,12 +33,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends status requests to real nodes over TCP, from clients that are not nodes. */
 @Timeout(300)
+@EnabledOnOs(OS.LINUX)
 class StatusRequestIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -25,10 +25,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes with the same worker, which is notified of a service that changes its state. */
 @Tag("H9")
+@EnabledOnOs(OS.LINUX)
 class WorkersIT {
 
     private static final Pattern STATE = Pattern.compile("\"number\":(\\d+)[^}]*\"state\":\"([^\"]*)\"");

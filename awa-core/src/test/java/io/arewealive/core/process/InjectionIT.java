@@ -25,11 +25,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Names, paths and values are never interpreted as code, and the node runs only what it allows. */
+@EnabledOnOs(OS.LINUX)
 class InjectionIT {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -20,8 +20,11 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 @Tag("C9")
+@EnabledOnOs(OS.LINUX)
 class NodeExecIT {
 
     private final Threads threads = new Threads("n1", System::nanoTime);

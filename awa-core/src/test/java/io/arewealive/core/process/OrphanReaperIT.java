@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The shell that kills the programs of a node after its end, with real processes. To the shell, a closed pipe means that the node has ended. */
 @Tag("C9")
 @Timeout(300)
+@EnabledOnOs(OS.LINUX)
 class OrphanReaperIT {
 
     private static final String SLEEP = "sleep 97561";

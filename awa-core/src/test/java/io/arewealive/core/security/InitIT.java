@@ -28,10 +28,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Creates keys with the real {@code keytool}. */
 @Tag("A20")
+@EnabledOnOs(OS.LINUX)
 class InitIT {
 
     @TempDir

@@ -22,9 +22,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLS handshakes with clients that compare the certificate of a server with the host that they have connected to. */
+@EnabledOnOs(OS.LINUX)
 class ServerCertificateIT {
 
     private static final String PASSWORD = "a-password-of-a-test";

@@ -12,12 +12,15 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.snmp4j.TransportMapping;
 import org.snmp4j.TransportStateReference;
 import org.snmp4j.smi.Address;
 import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.TransportListener;
 
+@EnabledOnOs(OS.LINUX)
 class SocketIT {
 
     private volatile List<InetAddress> addresses = List.of(address("127.0.0.1"));

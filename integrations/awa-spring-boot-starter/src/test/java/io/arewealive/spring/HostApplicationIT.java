@@ -28,12 +28,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service with its own Hibernate, HikariCP, Logback and Actuator, in one process with Spring Boot 3.5 and one with 4. */
 @Tag("long")
+@EnabledOnOs(OS.LINUX)
 class HostApplicationIT {
 
     private static final String BOOT_3 = "3.5.16";

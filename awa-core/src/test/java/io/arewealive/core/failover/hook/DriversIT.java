@@ -26,9 +26,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drivers from the configuration, in a cluster with one node. */
+@EnabledOnOs(OS.LINUX)
 class DriversIT {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

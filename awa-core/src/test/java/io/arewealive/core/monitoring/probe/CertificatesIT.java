@@ -36,9 +36,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server whose certificate is signed by a private certificate authority. It also sends an unrelated certificate. */
+@EnabledOnOs(OS.LINUX)
 class CertificatesIT {
 
     private static final char[] PASSWORD = "changeit".toCharArray();

@@ -33,10 +33,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each type of probe with a target that responds correctly, one that responds incorrectly, and one that does not respond. */
+@EnabledOnOs(OS.LINUX)
 class ProbesIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -3,9 +3,12 @@ package io.arewealive.core.storage.database;
 import io.arewealive.testkit.MySql;
 import io.arewealive.testkit.StartedDatabase;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("long")
+@EnabledOnOs(OS.LINUX)
 class MariaDbStoreIT extends ServerStoreContract {
 
     @RegisterExtension

@@ -2,8 +2,11 @@ package io.arewealive.core.storage.database;
 
 import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@EnabledOnOs(OS.LINUX)
 class PostgresStoreIT extends ServerStoreContract {
 
     @RegisterExtension

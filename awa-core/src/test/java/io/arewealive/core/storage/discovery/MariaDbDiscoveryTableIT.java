@@ -5,10 +5,13 @@ import io.arewealive.testkit.StartedDatabase;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 @Tag("long")
+@EnabledOnOs(OS.LINUX)
 class MariaDbDiscoveryTableIT extends DiscoveryTableContract {
     @RegisterExtension
     static final StartedDatabase<MySql> DATABASE = new StartedDatabase<>(MySql::mariaDb);

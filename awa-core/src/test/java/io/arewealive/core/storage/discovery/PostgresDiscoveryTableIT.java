@@ -4,9 +4,12 @@ import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
 import java.sql.SQLException;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.ds.PGSimpleDataSource;
 
+@EnabledOnOs(OS.LINUX)
 class PostgresDiscoveryTableIT extends DiscoveryTableContract {
     @RegisterExtension
     static final StartedDatabase<Postgres> DATABASE = new StartedDatabase<>(Postgres::start);

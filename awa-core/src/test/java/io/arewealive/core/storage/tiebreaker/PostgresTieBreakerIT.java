@@ -8,8 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@EnabledOnOs(OS.LINUX)
 class PostgresTieBreakerIT extends ServerTieBreakerContract {
 
     @RegisterExtension
