@@ -144,6 +144,7 @@ class RecordedInterfaceIT {
                 "{\"disk\":{\"type\":\"disk\",\"least\":\"1%\"},\"web\":{\"type\":\"tcp\",\"port\":\"9\"}}");
         Files.writeString(directory.resolve("awa.properties"), """
                 awa.packages = packages
+                awa.lease = 1m
                 awa.exec.mode = named
                 awa.exec.commands.hello.argv = /bin/echo,hello
                 awa.instances.here.probe = tcp

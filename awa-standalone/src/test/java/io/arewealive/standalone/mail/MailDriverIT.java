@@ -65,6 +65,7 @@ class MailDriverIT {
                 .set("awa.node.port", Integer.toString(Ports.free()))
                 .set("awa.data", "memory")
                 .set("awa.master", "true")
+                .set("awa.lease", "1m")
                 .set("awa.drivers.people.kind", "mail")
                 .set("awa.drivers.people.url", smtpUrl())
                 .set("awa.drivers.people.from", "AWA <awa@example.com>")
