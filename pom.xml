@@ -44,7 +44,6 @@
     <snmp4j.version>3.13.1</snmp4j.version>
     <httpcore.version>5.4.4</httpcore.version>
     <commons-configuration.version>2.15.1</commons-configuration.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
@@ -80,6 +79,7 @@
 
     <test.server-forks>4</test.server-forks>
     <error-prone.version>2.42.0</error-prone.version>
+    <sqlite.version>3.53.4.0</sqlite.version>
     <nullaway.version>0.12.10</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
@@ -179,11 +179,6 @@
         <version>${commons-configuration.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.cronutils</groupId>
-        <artifactId>cron-utils</artifactId>
-        <version>${cron-utils.version}</version>
-      </dependency>
-      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
@@ -226,6 +221,11 @@
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-actuator</artifactId>
+        <version>${spring-boot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-test</artifactId>
         <version>${spring-boot.version}</version>
       </dependency>
       <dependency>
@@ -706,6 +706,7 @@
                 <onlyModified>true</onlyModified>
                 <excludes>
                   <!-- Not API; docs/embedding.md lists what is. -->
+                  <exclude>io.arewealive.internal</exclude>
                   <exclude>io.arewealive.http.metrics</exclude>
                   <exclude>io.arewealive.http.page</exclude>
                   <exclude>io.arewealive.http.server</exclude>
@@ -713,8 +714,15 @@
                   <exclude>io.arewealive.snmp.mib</exclude>
                   <exclude>io.arewealive.snmp.trap</exclude>
                   <exclude>io.arewealive.snmp.tree</exclude>
-                  <!-- Has a default value, which japicmp does not see. -->
+                  <!-- These have default values, which japicmp does not see. -->
                   <exclude>io.arewealive.spring.ClusterScheduled#lease()</exclude>
+                  <exclude>io.arewealive.spring.ClusterScheduled#fixedRate()</exclude>
+                  <exclude>io.arewealive.spring.ClusterScheduled#fixedDelay()</exclude>
+                  <exclude>io.arewealive.spring.ClusterScheduled#retries()</exclude>
+                  <exclude>io.arewealive.spring.ClusterScheduled#retryDelay()</exclude>
+                  <exclude>io.arewealive.spring.ClusterScheduled#rerunIfLost()</exclude>
+                  <exclude>io.arewealive.spring.ClusterScheduled#timeLimit()</exclude>
+                  <exclude>io.arewealive.spring.ClusterScheduled#skipMissed()</exclude>
                 </excludes>
                 <!-- Supertypes from libraries. -->
                 <ignoreMissingClasses>true</ignoreMissingClasses>

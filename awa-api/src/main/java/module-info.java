@@ -1,4 +1,5 @@
 /** The public API of AWA. It finds {@code io.arewealive.core} as a service. */
+@SuppressWarnings("module") // the targets of the qualified export are built later
 module io.arewealive.api {
     requires transitive java.sql;
     requires static org.jspecify;
@@ -14,6 +15,9 @@ module io.arewealive.api {
     exports io.arewealive.failover;
     exports io.arewealive.heartbeat;
     exports io.arewealive.history;
+    exports io.arewealive.internal to
+            io.arewealive.core,
+            io.arewealive.test;
     exports io.arewealive.kv;
     exports io.arewealive.log;
     exports io.arewealive.maintenance;

@@ -1,8 +1,7 @@
 /** The implementation of {@code io.arewealive.api}. It is open because JGroups and JPA access its classes by reflection. */
-@SuppressWarnings("requires-automatic") // JGroups and cron-utils declare only their module names
+@SuppressWarnings("requires-automatic") // JGroups declares only its module name
 open module io.arewealive.core {
     requires transitive io.arewealive.api;
-    requires com.cronutils;
     requires jakarta.json;
     requires java.management;
     requires jdk.management;

@@ -76,7 +76,8 @@ public interface Awa extends Cluster, AutoCloseable {
     /**
      * Leaves the cluster and ends all threads within 5 s. Idempotent.
      *
-     * <p>Packages that run on this node are handed over first, which takes as long as they need to stop here and start elsewhere.
+     * <p>Packages that run on this node are handed over first, which takes as long as they need to stop here and start elsewhere. No run of a job
+     * begins any more. One in progress has 3 of the 5 s to finish, or {@link io.arewealive.failover.JobOptions#withStopTimeout its own time}.
      */
     @Override
     void close();

@@ -4,6 +4,7 @@ import io.arewealive.check.Checks;
 import io.arewealive.config.Settings;
 import io.arewealive.event.Events;
 import io.arewealive.exec.Exec;
+import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Packages;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
@@ -47,6 +48,11 @@ public interface Cluster {
     /** Failover packages. */
     default Packages packages() {
         throw new UnsupportedOperationException("this cluster does not support operations on packages");
+    }
+
+    /** Operations on scheduled jobs. */
+    default Jobs jobs() {
+        throw new UnsupportedOperationException("this cluster does not support operations on jobs");
     }
 
     /** The settings of the node and of the cluster. */

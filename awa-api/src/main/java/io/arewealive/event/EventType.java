@@ -22,8 +22,8 @@ public enum EventType {
     INSTANCE("awa.instance", "An instance changed its state."),
     /** The result of a scheduled check changed. */
     CHECK("awa.check", "The result of a scheduled check changed."),
-    /** An action on a service or an instance was requested or has ended. */
-    ACTION("awa.action", "An action on a service or an instance was requested or has ended."),
+    /** An action on a service, an instance or a job was requested or has ended. */
+    ACTION("awa.action", "An action on a service, an instance or a job was requested or has ended."),
     /** The set of voters changed. */
     VOTERS("awa.voters", "The set of voters changed."),
     /** The quorum was lost or regained, as observed by this node. */
@@ -32,8 +32,8 @@ public enum EventType {
     MAINTENANCE("awa.maintenance", "Maintenance of a node or of the cluster began or ended."),
     /** A cluster-wide setting changed. */
     SETTING("awa.setting", "A cluster-wide setting changed."),
-    /** This node works with limitations, because its disk, store or clock fails. */
-    DEGRADED("awa.degraded", "This node works with limitations."),
+    /** A node works with limitations, because its disk, store or clock fails; or, with the detail {@code job}, a job fails or recovers. */
+    DEGRADED("awa.degraded", "A node works with limitations, or a job fails or recovers."),
     /** This listener or this node has missed events. Read the current state again and continue from the number of this event. */
     RESYNC("awa.resync", "Events were missed; read the current state again and continue from this number.");
 

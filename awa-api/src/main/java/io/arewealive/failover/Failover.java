@@ -15,7 +15,8 @@ import java.util.Optional;
  * }</pre>
  *
  * <p>Methods are thread-safe. A name consists of 1 to 64 letters, digits, {@code .}, {@code _} and {@code -}, does not begin with
- * {@code -}, and is not {@code .} or {@code ..}; other names cause an {@link IllegalArgumentException}.
+ * {@code -}, and is not {@code .} or {@code ..}; other names cause an {@link IllegalArgumentException}. The name of a lock
+ * may have up to 255 bytes, and any characters but {@code /}, spaces and control characters: {@code order:42}.
  */
 public interface Failover {
 
@@ -58,7 +59,7 @@ public interface Failover {
     /**
      * Runs a job once per due time on one of the nodes that registered it.
      *
-     * <p>A due time is not run twice, unless the cluster loses its data.
+     * <p>A due time is not run twice, unless {@link JobOptions} ask for that or the cluster loses its data.
      * If the node ends during a run, the outcome of that run remains unknown. A run holds a
      * {@linkplain JobOptions#withLease lease}, which its node renews, and the next run waits until it has ended or its lease has expired. A
      * run that loses its lease is interrupted and counts as failed. It overlaps with the next one if it does not end in time, or if its
@@ -66,7 +67,8 @@ public interface Failover {
      * such leases wait only while the node of a run is online.
      *
      * @param name identifies the job in the cluster; registering the name again on this node replaces the previous registration
-     * @return unregisters the job on this node when closed, and interrupts a run in progress
+     * @return unregisters the job on this node when closed, and interrupts a run in progress, after {@link JobOptions#withStopTimeout}
+     *     if that is set
      * @throws IllegalArgumentException if the name or the cron expression is invalid
      */
     Registration schedule(String name, Schedule schedule, ScheduledTask task);
@@ -159,8 +161,8 @@ public interface Failover {
     }
 
     /**
-     * Acquires a cluster-wide lock, and waits while it is held elsewhere or there is no quorum. Waiting callers are served in no particular
-     * order. Locks are not reentrant.
+     * Acquires a cluster-wide lock, and waits while it is held elsewhere or there is no quorum. Waiting callers are served in the order of
+     * their arrival; {@link #tryLock} does not join that queue. Locks are not reentrant.
      *
      * @param atMost when the lock expires, counted from its acquisition; see {@link #tryLock}
      * @param timeout how long to wait; the last attempt may take up to 5 s longer
@@ -172,7 +174,7 @@ public interface Failover {
         return Polling.until(() -> attemptLock(name, atMost), LockAttempt.Acquired.class::isInstance, timeout);
     }
 
-    /** Returns whether this is a valid name for a leadership, job, lock or driver. */
+    /** Returns whether this is a valid name for a leadership, job or driver. Locks accept these names and more. */
     static boolean isName(String name) {
         return FailoverNames.VALID.matcher(name).matches();
     }

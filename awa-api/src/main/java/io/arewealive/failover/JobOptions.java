@@ -1,19 +1,47 @@
 package io.arewealive.failover;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Options of a scheduled job. They apply to the runs on the node that registers them. Immutable. */
+/**
+ * Options of a scheduled job. They apply to the runs on the node that registers them. By default a due time runs at most once. Immutable;
+ * a value that is out of range causes an {@link IllegalArgumentException}.
+ */
 public final class JobOptions {
-
     /** The defaults of all options. */
-    public static final JobOptions DEFAULT = new JobOptions(Optional.empty());
+    public static final JobOptions DEFAULT =
+            new JobOptions(Optional.empty(), 0, Duration.ZERO, false, Optional.empty(), Optional.empty(), false);
+
+    /** How long {@link io.arewealive.Awa#close} lets a run continue, unless its job has {@link #withStopTimeout another time}. */
+    public static final Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final int MAX_RETRIES = 1_000;
 
     private final Optional<Duration> lease;
+    private final int retries;
+    private final Duration retryDelay;
+    private final boolean isRerunIfLost;
+    private final Optional<Duration> timeLimit;
+    private final Optional<Duration> stopTimeout;
+    private final boolean isFixedDelay;
 
-    private JobOptions(Optional<Duration> lease) {
+    private JobOptions(
+            Optional<Duration> lease,
+            int retries,
+            Duration retryDelay,
+            boolean isRerunIfLost,
+            Optional<Duration> timeLimit,
+            Optional<Duration> stopTimeout,
+            boolean isFixedDelay) {
         this.lease = lease;
+        this.retries = retries;
+        this.retryDelay = retryDelay;
+        this.isRerunIfLost = isRerunIfLost;
+        this.timeLimit = timeLimit;
+        this.stopTimeout = stopTimeout;
+        this.isFixedDelay = isFixedDelay;
     }
 
     /**
@@ -28,11 +56,69 @@ public final class JobOptions {
      * @throws IllegalArgumentException if the time is out of range
      */
     public JobOptions withLease(Duration time) {
-        if (time.compareTo(Duration.ofSeconds(1)) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
-            throw new IllegalArgumentException("a job's lease of "
-                    + time.toString().substring(2).toLowerCase(Locale.ROOT) + " must lie between 1 s and 1 h");
+        requireRange("lease", time, 1, 1);
+        return new JobOptions(
+                Optional.of(time), retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, isFixedDelay);
+    }
+
+    /**
+     * Returns a copy that repeats a run, on any node, after it has thrown an exception or exceeded its time limit. Due times that pass
+     * meanwhile count as missed.
+     *
+     * @param count the attempts after the first; 0 to 1,000
+     * @param delay the time before the first retry, up to 24 h. It doubles with each further one, up to 32 times this value
+     */
+    public JobOptions withRetries(int count, Duration delay) {
+        if (count < 0 || count > MAX_RETRIES) {
+            throw new IllegalArgumentException("a job's " + count + " retries must lie between 0 and " + MAX_RETRIES);
         }
-        return new JobOptions(Optional.of(time));
+        requireRange("retry delay", delay, 0, 24);
+        return new JobOptions(lease, count, delay, isRerunIfLost, timeLimit, stopTimeout, isFixedDelay);
+    }
+
+    /**
+     * Returns a copy that runs a due time again, up to ten times, if its instance was lost or stopped or its lease expired. The job must be
+     * idempotent: the lost run may have done any part of its work, or all of it.
+     */
+    public JobOptions withRerunIfLost() {
+        return new JobOptions(lease, retries, retryDelay, true, timeLimit, stopTimeout, isFixedDelay);
+    }
+
+    /**
+     * Returns a copy that interrupts a run after this time, and counts it as failed. The next run still waits for its end.
+     *
+     * @param time 1 s to 720 h
+     */
+    public JobOptions withTimeLimit(Duration time) {
+        requireRange("time limit", time, 1, 720);
+        return new JobOptions(lease, retries, retryDelay, isRerunIfLost, Optional.of(time), stopTimeout, isFixedDelay);
+    }
+
+    /**
+     * Returns a copy that lets a run continue for this time after its node or its registration was closed, and interrupts it then.
+     * {@link io.arewealive.Awa#close} waits for the run; closing the registration does not.
+     *
+     * @param time up to 24 h
+     */
+    public JobOptions withStopTimeout(Duration time) {
+        requireRange("stop timeout", time, 0, 24);
+        return new JobOptions(lease, retries, retryDelay, isRerunIfLost, timeLimit, Optional.of(time), isFixedDelay);
+    }
+
+    /**
+     * Returns a copy that counts the interval of {@link Schedule#every} from the end of the previous run, or from the first registration.
+     * A late run is never skipped.
+     */
+    public JobOptions withFixedDelay() {
+        return new JobOptions(lease, retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, true);
+    }
+
+    private static void requireRange(String option, Duration time, int minSeconds, int maxHours) {
+        if (time.compareTo(Duration.ofSeconds(minSeconds)) < 0 || time.compareTo(Duration.ofHours(maxHours)) > 0) {
+            throw new IllegalArgumentException(
+                    "a job's " + option + " of " + time.toString().substring(2).toLowerCase(Locale.ROOT)
+                            + " must lie between " + minSeconds + " s and " + maxHours + " h");
+        }
     }
 
     /** Returns the lease; empty if it follows from the schedule. */
@@ -40,18 +126,57 @@ public final class JobOptions {
         return lease;
     }
 
+    /** Returns how often a failed run is repeated. */
+    public int retries() {
+        return retries;
+    }
+
+    /** Returns the time before the first retry. */
+    public Duration retryDelay() {
+        return retryDelay;
+    }
+
+    /** Returns whether a lost run is repeated. */
+    public boolean isRerunIfLost() {
+        return isRerunIfLost;
+    }
+
+    /** Returns the time limit of a run; empty if there is none. */
+    public Optional<Duration> timeLimit() {
+        return timeLimit;
+    }
+
+    /** Returns the time that a run has to finish; empty for the default. */
+    public Optional<Duration> stopTimeout() {
+        return stopTimeout;
+    }
+
+    /** Returns whether the interval counts from the end of a run. */
+    public boolean isFixedDelay() {
+        return isFixedDelay;
+    }
+
     @Override
     public boolean equals(Object other) {
-        return other instanceof JobOptions options && lease.equals(options.lease);
+        return other instanceof JobOptions options && values().equals(options.values());
     }
 
     @Override
     public int hashCode() {
-        return lease.hashCode();
+        return values().hashCode();
+    }
+
+    private List<Object> values() {
+        return List.of(lease, retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, isFixedDelay);
     }
 
     @Override
     public String toString() {
-        return "JobOptions[lease=" + lease.map(Duration::toString).orElse("default") + "]";
+        return "JobOptions[lease=" + lease.map(Duration::toString).orElse("default") + ", retries=" + retries
+                + ", retryDelay=" + retryDelay
+                + ", rerunIfLost=" + isRerunIfLost + ", timeLimit="
+                + timeLimit.map(Duration::toString).orElse("none")
+                + ", stopTimeout=" + stopTimeout.map(Duration::toString).orElse("default") + ", fixedDelay="
+                + isFixedDelay + "]";
     }
 }

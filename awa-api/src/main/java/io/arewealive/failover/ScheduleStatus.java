@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param began when the run started, by that node's clock
  * @param ended when the run ended, by that node's clock
  * @param message what went wrong
- * @param next the due time after this run, by the schedule of this run. It is in the past while no node can run the job; empty if unknown
+ * @param next see {@link JobStatus#next}
  */
 public record ScheduleStatus(
         String name,
@@ -65,7 +65,7 @@ public record ScheduleStatus(
         DONE,
         /** The job threw an exception. */
         FAILED,
-        /** The node ended or was lost before it reported the outcome. The run is not repeated. */
+        /** The node ended or was lost before it reported the outcome.  */
         UNKNOWN
     }
 

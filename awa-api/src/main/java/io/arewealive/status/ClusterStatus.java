@@ -1,5 +1,6 @@
 package io.arewealive.status;
 
+import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.node.ChangeHash;
@@ -7,9 +8,12 @@ import io.arewealive.node.NodeId;
 import io.arewealive.show.Column;
 import io.arewealive.show.Columns;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The status of the cluster as observed by one node at one moment. Immutable. Available with and without a quorum, and states which.
@@ -211,6 +215,22 @@ public record ClusterStatus(
         return sections.of(Section.LEADERSHIPS);
     }
 
+    /** Returns the scheduled jobs, by name. {@link Section#RUNS} has their last runs. */
+    public List<JobStatus> jobs() {
+        return sections.of(Section.JOBS);
+    }
+
+    /** Returns the last runs that have failed or have an unknown outcome, unless they are repeated, or their job is paused or unregistered. */
+    public List<ScheduleStatus> failedRuns() {
+        Set<String> healthy = jobs().stream()
+                .filter(job -> job.state().isHealthy())
+                .map(JobStatus::name)
+                .collect(Collectors.toSet());
+        return schedules().stream()
+                .filter(run -> !run.isWell() && !healthy.contains(run.name()))
+                .toList();
+    }
+
     /** Returns the last run of each scheduled job, by name. */
     public List<ScheduleStatus> schedules() {
         return sections.of(Section.SCHEDULES);
@@ -242,6 +262,19 @@ public record ClusterStatus(
                 newNodes,
                 newProblems,
                 sections);
+    }
+
+    /** Returns why the reporting node cannot run jobs and leader tasks, with remedies; empty if it can. */
+    public Optional<String> idleReason() {
+        List<String> subjects = List.of("discovery", "witness", viewer, "cluster");
+        String causes = problems.stream()
+                .filter(problem -> problem.severity() != Severity.INFO && subjects.contains(problem.subject()))
+                .sorted(Comparator.comparing(problem -> subjects.indexOf(problem.subject())))
+                .limit(2)
+                .map(problem -> problem.message() + " (" + problem.remedy() + ")")
+                .collect(Collectors.joining("; "));
+        String general = quorum ? "it has not caught up with the cluster" : "there is no quorum";
+        return quorum && synced ? Optional.empty() : Optional.of(causes.isEmpty() ? general : causes);
     }
 
     /** Returns the number of nodes in each state. */

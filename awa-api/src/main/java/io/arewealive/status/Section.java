@@ -2,8 +2,10 @@ package io.arewealive.status;
 
 import io.arewealive.check.CheckStatus;
 import io.arewealive.failover.DriverStatus;
+import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
+import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.heartbeat.ActionStatus;
 import io.arewealive.heartbeat.InstanceStatus;
@@ -85,9 +87,25 @@ public final class Section<T> {
             List.of("name", "node", "type", "code", "state", "since"),
             List.of("problem", "cause"));
 
+    /** All scheduled jobs, also those that have never run, by name. */
+    public static final Section<JobStatus> JOBS = new Section<>(
+            "jobs",
+            "The scheduled jobs, by name.",
+            JobStatus.COLUMNS,
+            List.of("name", "schedule", "state", "next", "lastSuccess", "nodes"),
+            List.of("problem"));
+
+    /** Up to ten runs of each job, by its name and then newest first. */
+    public static final Section<RunStatus> RUNS = new Section<>(
+            "runs",
+            "The last runs of each scheduled job, newest first.",
+            RunStatus.COLUMNS,
+            List.of("job", "due", "attempt", "node", "outcome", "began", "durationMillis"),
+            List.of("message"));
+
     /** All sections in their display order; new ones are appended. */
     public static final List<Section<?>> ALL =
-            List.of(LEADERSHIPS, SCHEDULES, DRIVERS, PACKAGES, SERVICES, INSTANCES, ACTIONS, CHECKS);
+            List.of(LEADERSHIPS, SCHEDULES, DRIVERS, PACKAGES, SERVICES, INSTANCES, ACTIONS, CHECKS, JOBS, RUNS);
 
     private final String name;
     private final String description;

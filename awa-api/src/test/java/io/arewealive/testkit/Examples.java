@@ -3,9 +3,12 @@ package io.arewealive.testkit;
 import io.arewealive.check.CheckStatus;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.DriverStatus.DriverState;
+import io.arewealive.failover.JobState;
+import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.heartbeat.ActionStatus;
@@ -31,6 +34,27 @@ public final class Examples {
     public static ClusterStatus addTo(ClusterStatus status) {
         return status.with(Section.LEADERSHIPS, List.of(master("web-1")))
                 .with(Section.SCHEDULES, List.of(nightly()))
+                .with(
+                        Section.JOBS,
+                        List.of(new JobStatus(
+                                "nightly",
+                                "0 2 * * *",
+                                JobState.FAILED,
+                                List.of("web-1"),
+                                Optional.of(NOON),
+                                Optional.of(NOON),
+                                Optional.of("disk full"))))
+                .with(
+                        Section.RUNS,
+                        List.of(new RunStatus(
+                                "nightly",
+                                NOON,
+                                1,
+                                "web-1",
+                                ScheduleStatus.RunState.FAILED,
+                                NOON,
+                                OptionalLong.of(7),
+                                Optional.of("disk full"))))
                 .with(Section.DRIVERS, List.of(proxy()))
                 .with(Section.PACKAGES, List.of(database(PackageState.DEGRADED, "only a part of it runs")))
                 .with(Section.SERVICES, List.of(shop(StateCode.SILENT, "Connection refused")))

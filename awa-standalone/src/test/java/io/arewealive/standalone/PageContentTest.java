@@ -41,7 +41,7 @@ class PageContentTest {
                 "consensus/machine/CapacityCheck.java",
                 "consensus/machine/RedundancyReport.java",
                 "failover/leadership/DriverProblems.java",
-                "failover/leadership/LastRuns.java",
+                "failover/jobs/JobProblems.java",
                 "failover/leadership/VacantLeaderships.java",
                 "failover/packages/PackageProblems.java",
                 "monitoring/registry/ServiceSection.java",

@@ -9,6 +9,7 @@ import io.arewealive.core.monitoring.command.CommandDispatcher;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.event.Events;
 import io.arewealive.exec.Exec;
+import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Packages;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
@@ -89,6 +90,11 @@ class CoreCluster implements Cluster {
     @Override
     public final Packages packages() {
         return new CorePackages(recordChanges());
+    }
+
+    @Override
+    public final Jobs jobs() {
+        return new CoreJobs(recordChanges());
     }
 
     private RecordChanges recordChanges() {

@@ -17,6 +17,10 @@ final class Lifecycle {
         }
     }
 
+    boolean hasJoined() {
+        return hasJoined;
+    }
+
     void stopping() {
         isStopping = true;
     }

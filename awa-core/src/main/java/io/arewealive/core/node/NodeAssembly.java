@@ -20,6 +20,7 @@ import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.consensus.step.StatusCodec;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.leadership.MajorityClock;
 import io.arewealive.core.monitoring.command.CommandDispatcher;
 import io.arewealive.core.monitoring.command.HostReport;
 import io.arewealive.core.network.Channel;
@@ -121,6 +122,10 @@ final class NodeAssembly {
     private Optional<ClusterKeys> keys = Optional.empty();
     private Optional<KnownNodesWriter> knownNodesWriter = Optional.empty();
     private volatile Runnable onSnapshot = () -> {};
+
+    /** How far the clock of this node was behind that of the cluster when it began to stop. */
+    private volatile long clockLagMillis;
+
     private Instant keyExpiry = Instant.MIN; // accessed by the loop only
     private CompletableFuture<Void> storeClosed = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> logClosed = CompletableFuture.completedFuture(null);
@@ -180,7 +185,9 @@ final class NodeAssembly {
                 .directory()
                 .filter(DataDirectory::isNew)
                 .ifPresent(unused -> StartMode.requireStartMode(plan, config));
-        DataDirectory data = openData();
+        DataDirectory data = new DataOpener(config, disks)
+                .open(storage.discoveryTable()
+                        .map(table -> new DatabaseCheck(threads, config, table, plan.failFast())));
         closeSequence.add(() -> releaseWhenClosed(data));
         if (config.start().discovery().keysInDatabase()) {
             keys = storage.discoveryTable().map(table -> keySource.openDatabase(table, data.path(), closeSequence));
@@ -292,9 +299,15 @@ final class NodeAssembly {
         var resources = new Controllers.Resources(exec, events, requests, statusAssembler::status, data.path());
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
         statusAssembler.setLocalProblems(controllers::problems);
-        statusAssembler.setSources(controllers.leaderships()::drivers, controllers.leaderships()::scheduleConflicts);
+        statusAssembler.setSources(
+                controllers.leaderships()::drivers, controllers.leaderships().jobs()::conflicts);
+        var idleLog = new IdleLog(statusAssembler::status);
         onSnapshot = () -> {
             controllers.snapshotChanged();
+            boolean canWork =
+                    snapshots.latest().joined() && snapshots.latest().status().quorum();
+            idleLog.update(
+                    !canWork && !plan.standalone() && controllers.leaderships().hasWork(), nanos.getAsLong());
             if (snapshots.latest().joined()) {
                 store.openNow();
             }
@@ -346,6 +359,9 @@ final class NodeAssembly {
         closeSequence.add(managementInterfaces::closeBeforeStop);
         managementInterfaces.open(awa, config, plan, keys.map(present -> present::serverWithoutClientKey));
         watchSharedSettings(snapshots, managementInterfaces);
+        closeSequence.add(controllers.leaderships()::finishJobs); // while runs can still use the whole node
+        closeSequence.add(() -> clockLagMillis =
+                Math.max(0, MajorityClock.offsetMillis(snapshots.latest().status())));
         closeSequence.add(data::announceClose);
         closeSequence.add(lifecycle::stopping); // closed first
         if (config.network().isLoopback()) {
@@ -399,7 +415,9 @@ final class NodeAssembly {
     private DiscoveryCaller openDiscovery(DiscoveryTable table, DataDirectory data) {
         var caller = closeSequence.add(new DiscoveryCaller(threads, table, mailbox, config::masked, System::nanoTime));
         if (config.identity().lifetime() == Lifetime.EPHEMERAL) {
-            closeSequence.add(() -> caller.deregister(data.identity().node()));
+            closeSequence.add(() -> caller.deregister(
+                    data.identity().node(),
+                    Optional.of(wallClock.instant().plusMillis(clockLagMillis)).filter(now -> lifecycle.hasJoined())));
         }
         return caller;
     }
@@ -435,14 +453,6 @@ final class NodeAssembly {
                 files.segments(),
                 files.bytes(),
                 files.failure());
-    }
-
-    private DataDirectory openData() {
-        String cluster = config.identity().cluster();
-        return config.place()
-                .directory()
-                .map(directory -> DataDirectory.open(directory, cluster, disks))
-                .orElseGet(() -> DataDirectory.inMemory(cluster));
     }
 
     /** Releases the data directory after the log and the database are closed, because its lock protects both. */

@@ -13,7 +13,7 @@ import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.FencingTokens;
 import io.arewealive.core.consensus.state.OfflineLogSurvey;
 import io.arewealive.core.consensus.step.BootstrapPromise;
-import io.arewealive.core.failover.leadership.LastRecovery;
+import io.arewealive.core.failover.jobs.LastRecovery;
 import io.arewealive.core.network.Channel;
 import io.arewealive.core.runtime.LogWriter;
 import io.arewealive.core.settings.AwaConfig;
@@ -186,7 +186,8 @@ final class StartMode {
                         data.identity().node(),
                         cluster,
                         config.clusterSeed(),
-                        LastRecovery.write(Instant.ofEpochMilli(now)),
+                        LastRecovery.write(
+                                Instant.ofEpochMilli(cluster.stoppedMillis().orElse(now))),
                         now);
         data.formCluster(cluster.clusterId(), cluster.epoch(), initial.meta(), initial.data());
         return data.openLog(LogOptions.standard(), nanos);

@@ -1,9 +1,10 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.leadership.LastRuns;
+import io.arewealive.core.failover.jobs.JobProblems;
+import io.arewealive.core.failover.jobs.JobSection;
 import io.arewealive.core.failover.leadership.LeadershipView;
-import io.arewealive.core.failover.leadership.NextRuns;
+import io.arewealive.core.failover.leadership.MajorityClock;
 import io.arewealive.core.failover.leadership.VacantLeaderships;
 import io.arewealive.core.failover.packages.ColocatedPackages;
 import io.arewealive.core.failover.packages.PackageProblems;
@@ -17,7 +18,6 @@ import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
-import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.Problem;
@@ -45,7 +45,7 @@ final class StatusAssembler {
     private final Messages messages;
     private final ReplicatedRecords records;
     private final ServiceSection services;
-    private final NextRuns nextRuns = new NextRuns();
+    private final Supplier<Instant> wall;
     private final HeapCheck heap = HeapCheck.ofProcess();
     private final Map<String, List<Problem>> byInterface = new ConcurrentHashMap<>();
     private volatile Supplier<List<Problem>> localProblems = List::of;
@@ -70,6 +70,7 @@ final class StatusAssembler {
         this.snapshots = snapshots;
         this.records = records;
         this.threads = threads;
+        this.wall = wall;
         this.services = new ServiceSection(wall);
     }
 
@@ -130,14 +131,13 @@ final class StatusAssembler {
         List<LeadershipStatus> leaderships =
                 part("leaderships", List.of(), added, () -> leaderships(now, status, added));
         List<DriverStatus> driverStatuses = part("hooks", List.of(), added, () -> drivers(added));
-        List<ScheduleStatus> schedules = part("schedules", List.of(), added, () -> schedules(now, status, added));
+        JobSection jobs = part("schedules", JobSection.EMPTY, added, () -> jobs(now, status, added));
         List<PackageStatus> packages =
                 part("packages", List.of(), added, () -> packages(now, leaderships, status, added));
         added.addAll(part("workers", List.of(), added, () -> WorkerProgress.problems(now)));
         Sections withServices = part("services", status.sections(), added, () -> withServices(now, status, added));
-        Sections sections = withServices
+        Sections sections = jobs.addTo(withServices)
                 .with(Section.LEADERSHIPS, leaderships)
-                .with(Section.SCHEDULES, schedules)
                 .with(Section.DRIVERS, driverStatuses)
                 .with(Section.PACKAGES, packages);
         if (added.isEmpty() && status.problems().isEmpty() && sections.equals(status.sections())) {
@@ -183,13 +183,10 @@ final class StatusAssembler {
         return driverStatuses;
     }
 
-    private List<ScheduleStatus> schedules(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
-        List<ScheduleStatus> schedules = nextRuns.addTo(
-                LastRuns.seen(LeadershipView.of(now, status.quorum()).schedules(), status));
-        added.addAll(LastRuns.problems(schedules));
-        added.addAll(LastRuns.unusableRecords(now));
-        added.addAll(LastRuns.conflicts(scheduleConflicts.get()));
-        return schedules;
+    private JobSection jobs(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
+        JobSection jobs = JobSection.of(now, status, wall.get().plusMillis(MajorityClock.offsetMillis(status)));
+        added.addAll(JobProblems.of(jobs.jobs(), now, scheduleConflicts.get()));
+        return jobs;
     }
 
     private static List<PackageStatus> packages(

@@ -51,11 +51,6 @@ public final class ReplicatedRecords {
         return cache.snapshot();
     }
 
-    /** Returns whether the last snapshot has reached the revision of the store, whose changes are published a moment later. */
-    public synchronized boolean isCurrent() {
-        return cache.revision() >= store.get().totals().revision();
-    }
-
     private void read(KvView view) {
         long from = view.totals().revision();
         List<KvEntry> entries = view.withPrefix(KvKeys.OWN);

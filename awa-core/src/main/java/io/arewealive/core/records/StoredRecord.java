@@ -10,4 +10,9 @@ import java.util.Optional;
  * @param record its content; empty if it cannot be read
  * @param problem why it cannot be read
  */
-public record StoredRecord<T>(long revision, long lease, Optional<T> record, Optional<String> problem) {}
+public record StoredRecord<T>(long revision, long lease, Optional<T> record, Optional<String> problem) {
+    /** Returns why a record that must be bound to a lease cannot be used. */
+    public Optional<String> problemOfLeased() {
+        return problem.or(() -> lease == 0 ? Optional.of("its record is not bound to a lease") : Optional.empty());
+    }
+}

@@ -2,7 +2,9 @@ package io.arewealive.core.runtime;
 
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
+import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.InstanceEntry;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.step.Effect;
@@ -12,10 +14,15 @@ import io.arewealive.node.NodeId;
 import io.arewealive.show.FailureText;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Reads and writes the discovery table on the thread {@code awa-discovery}. */
 public final class DiscoveryCaller implements AutoCloseable {
@@ -49,19 +56,34 @@ public final class DiscoveryCaller implements AutoCloseable {
     }
 
     /** Deletes the entry of a node that has left, if the database answers quickly. Otherwise the Raft leader deletes it later. */
-    public void deregister(NodeId node) throws InterruptedException {
+    public void deregister(NodeId node, Optional<Instant> workedUntil) throws InterruptedException {
         var deleted = new LinkedBlockingQueue<Boolean>(1);
-        calls.submit(table -> delete(table, node), deleted::add);
+        calls.submit(table -> delete(table, node, workedUntil), deleted::add);
         if (!Boolean.TRUE.equals(deleted.poll(DEREGISTER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))) {
             LOG.debug("id={} remains in the table awa_discovery", node);
         }
     }
 
-    private static boolean delete(DiscoveryTable table, NodeId node) {
+    /** The last node also records the time, after which no job can have run, unless it has never joined. */
+    private static boolean delete(DiscoveryTable table, NodeId node, Optional<Instant> workedUntil) {
         try {
-            return table.change(table.find(InstanceEntry.keyOf(node)).map(RowChange::delete).stream()
-                            .toList())
-                    .applied();
+            List<DiscoveryRow> rows = table.list();
+            Stream<RowChange> own = rows.stream()
+                    .filter(row -> row.key().equals(InstanceEntry.keyOf(node)))
+                    .map(RowChange::delete);
+            Optional<RowChange> outdatedStop =
+                    workedUntil.flatMap(time -> ClusterEntry.changeStop(rows, OptionalLong.empty()));
+            DiscoveryAnswer.Listed after =
+                    table.change(Stream.concat(own, outdatedStop.stream()).toList());
+            if (workedUntil.isPresent() && after.rows().stream().noneMatch(InstanceEntry::isStoredIn)) {
+                table.change(
+                        ClusterEntry.changeStop(
+                                        after.rows(),
+                                        OptionalLong.of(workedUntil.get().toEpochMilli()))
+                                .stream()
+                                .toList());
+            }
+            return after.applied();
         } catch (SQLException | RuntimeException e) {
             return false;
         }

@@ -130,11 +130,27 @@ final class ConfigAssembly {
                 values.get(Keys.WITNESS));
     }
 
+    /** An ephemeral node does without files where the working directory is not writable, as in many container images. */
+    private Path embeddedDefault(Path directory) {
+        boolean isEphemeral = values.find(Keys.LIFETIME).orElse(Lifetime.EPHEMERAL) == Lifetime.EPHEMERAL;
+        boolean wouldBootstrapAgain = values.find(Keys.FIRST).orElse(false);
+        return isEphemeral
+                        && !wouldBootstrapAgain
+                        && new DefaultDirectory(surroundings
+                                        .workingDirectory()
+                                        .resolve(directory)
+                                        .toAbsolutePath())
+                                .isImpossible()
+                ? Path.of(Keys.DATA_IN_MEMORY)
+                : directory;
+    }
+
     /** Returns the data directory of this node; empty if nothing is stored on disk. */
     Optional<Path> directory() {
         String cluster = values.find(Keys.CLUSTER).or(Keys.CLUSTER::defaultText).orElseThrow();
         String name = values.find(Keys.NAME).orElseGet(() -> OwnName.nodeOn(surroundings.hostName()));
-        Path standard = surroundings.standalone() ? Path.of("data") : Path.of("awa-data", cluster, name);
+        Path standard =
+                surroundings.standalone() ? Path.of("data") : embeddedDefault(DefaultDirectory.relative(cluster, name));
         Path said = values.get(Keys.DATA, Origins.DEFAULT, standard);
         return said.toString().equals(Keys.DATA_IN_MEMORY)
                 ? Optional.empty()

@@ -62,8 +62,8 @@ record CoreRules(String root) {
             new Layer("base"));
 
     /** Packages without side effects: no I/O, threads, clock, random source or logging. */
-    private static final Set<String> PURE =
-            Set.of("consensus", "failover.rules", "monitoring.action", "monitoring.service", "base.wire");
+    private static final Set<String> PURE = Set.of(
+            "consensus", "failover.rules", "failover.schedule", "monitoring.action", "monitoring.service", "base.wire");
 
     private static final Set<String> SIDE_EFFECTS = Set.of(
             "java.lang.Thread",

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
+import io.arewealive.StartException;
 import io.arewealive.config.ConfigException;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
@@ -15,16 +16,20 @@ import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.failover.ClusterLock;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.Schedule;
 import io.arewealive.kv.KvValue;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.testkit.Ports;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -116,21 +121,26 @@ class DynamicInstancesIT {
     }
 
     @Test
-    void instanceThatHasLeftContinuesWithItsDataWhenNoOtherReturns() {
+    void instanceThatHasLeftContinuesWithItsDataAndMakesUpMissedRun() {
         Awa one = start(withDatabase("one"));
         Awa two = start(withDatabase("two"));
         awaitVoters(one, two);
+        Schedule hourly = Schedule.every(Duration.ofHours(1));
+        one.failover().schedule("report", hourly, JobOptions.DEFAULT.withFixedDelay(), run -> {});
+        awaiting().until(() -> !one.status().jobs().isEmpty());
         one.keyValue().set("key", KvValue.of("value")).orElseThrow();
         one.close();
         awaitVoters(two);
         long token = two.keyValue().grant(Duration.ofMinutes(1)).orElseThrow().lease();
         two.close();
 
-        Awa again = start(withDatabase("one"));
-
+        InstantSource later = InstantSource.offset(InstantSource.system(), Duration.ofHours(3));
+        Awa again = start(withDatabase("one").resource(InstantSource.class, later));
+        again.failover().schedule("report", hourly, JobOptions.DEFAULT.withFixedDelay(), run -> {});
         awaitVoters(again);
+        awaiting().until(() -> again.status().jobs().get(0).lastSuccess().isPresent());
         assertTrue(again.keyValue().grant(Duration.ofMinutes(1)).orElseThrow().lease() > token);
-        awaitVoters(again, start(withDatabase("two")));
+        awaitVoters(again, start(withDatabase("two").resource(InstantSource.class, later)));
         assertTrue(again.keyValue().unset("key").isDone());
     }
 
@@ -204,5 +214,38 @@ class DynamicInstancesIT {
 
         assertTrue(refusal.contains("nodes().list()"), refusal);
         awaiting().until(() -> awa.status().problems().toString().contains("nodes().delete(…)"));
+    }
+
+    @Test
+    void defaultDirectoryIsHiddenFromGitAndSetAsideForAnotherDatabase() throws IOException {
+        var sqlite = new org.sqlite.SQLiteDataSource();
+        sqlite.setUrl("jdbc:sqlite:" + home.resolve("orders.db"));
+        Path directory = home.resolve("awa-data/orders/one");
+        Awa before = start(withDatabase("one").data(directory).database(sqlite));
+        Awa other = start(withDatabase("two"));
+        awaitVoters(before);
+        awaitVoters(other);
+        before.close();
+
+        awaitVoters(other, start(withDatabase("one").data(directory)));
+        assertTrue(Files.exists(home.resolve("awa-data/.former/" + before.id() + "/identity")));
+        assertEquals("*\n", Files.readString(home.resolve("awa-data/.gitignore")));
+    }
+
+    @Test
+    void readOnlyDatabaseStopsStartThatFailsFast() throws SQLException {
+        var readOnly = new JdbcDataSource();
+        readOnly.setUrl("jdbc:h2:" + home.resolve("replica"));
+        assertEquals(List.of(), new DiscoveryTable(readOnly, "orders").listIfWritable());
+        readOnly.setUrl(readOnly.getUrl() + ";ACCESS_MODE_DATA=r");
+        try (Connection keptOpen = readOnly.getConnection()) {
+            assertTrue(keptOpen.isReadOnly());
+
+            var failure = assertThrows(
+                    StartException.class,
+                    () -> start(withDatabase("one").database(readOnly).failFast()));
+
+            assertTrue(failure.getMessage().contains("the DataSource is read-only"), failure::getMessage);
+        }
     }
 }

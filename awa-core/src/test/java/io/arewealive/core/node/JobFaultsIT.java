@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
 import io.arewealive.kv.KvValue;
@@ -24,9 +25,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs whose process is suspended or killed, and jobs, listeners and records that are broken. */
+@EnabledOnOs(OS.LINUX)
 class JobFaultsIT {
 
     private static final Schedule EACH_SECOND = Schedule.every(Duration.ofSeconds(1));
@@ -158,6 +162,35 @@ class JobFaultsIT {
         } finally {
             blocked.release(1_000);
         }
+    }
+
+    @Test
+    void closingNodeLetsOneRunFinishAndHandsOnAnother() {
+        Awa other = cluster.start("b", Ports.free(), false, port);
+        var handedOn = new CountDownLatch(1);
+        JobOptions options = JobOptions.DEFAULT.withLease(Duration.ofMinutes(1));
+        other.failover().schedule("patient", EACH_SECOND, options.withStopTimeout(Duration.ofMinutes(1)), run -> {
+            runs.add(run.due());
+            handedOn.await();
+            other.failover().tryRun("still-usable", Duration.ofMinutes(1), token -> {});
+        });
+        other.failover().schedule("endless", EACH_SECOND, options.withRerunIfLost(), run -> {
+            runs.add(run.due());
+            new CountDownLatch(1).await();
+        });
+        awaiting().until(() -> runs.size() == 2);
+        awa.failover().schedule("endless", EACH_SECOND, options, run -> {
+            if (run.attempt() == 2) {
+                handedOn.countDown();
+            }
+        });
+
+        other.close();
+
+        awaiting()
+                .until(() -> awa.status().jobs().stream()
+                        .allMatch(job -> job.lastSuccess().isPresent()));
+        assertEquals(2, runs.size());
     }
 
     private void awaitRunsOfAnotherJob(int count) throws InterruptedException {

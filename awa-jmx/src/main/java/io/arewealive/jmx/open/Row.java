@@ -41,6 +41,11 @@ public final class Row {
         });
     }
 
+    /** Returns whether the server provides this item. */
+    public boolean has(String name) {
+        return values.apply(name) != null;
+    }
+
     /** Returns a string. */
     public String text(String name) {
         return get(name, String.class);

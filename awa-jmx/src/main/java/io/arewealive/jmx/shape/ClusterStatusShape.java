@@ -51,6 +51,6 @@ public final class ClusterStatusShape {
     }
 
     private static <T> Sections read(Row row, Section<T> section, Sections before) {
-        return before.with(section, row.rows(section.name(), section.columns()));
+        return row.has(section.name()) ? before.with(section, row.rows(section.name(), section.columns())) : before;
     }
 }

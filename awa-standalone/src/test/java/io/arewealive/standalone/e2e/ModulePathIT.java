@@ -29,7 +29,7 @@ class ModulePathIT {
 
     private static final Path SOURCES = Path.of("src/test/resources/modular");
     private static final String OWN = "awa-api,awa-core,awa-jmx,awa-snmp,awa-http";
-    private static final String REQUIRED = "jgroups,cron-utils,parsson,jakarta.json-api,slf4j-api,snmp4j,httpcore5";
+    private static final String REQUIRED = "jgroups,parsson,jakarta.json-api,slf4j-api,snmp4j,httpcore5";
 
     @TempDir
     Path home;

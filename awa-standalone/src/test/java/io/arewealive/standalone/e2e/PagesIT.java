@@ -59,6 +59,8 @@ class PagesIT {
             List.of(START, ""),
             "services.md",
             List.of(START, ""),
+            "jobs.md",
+            List.of(START, AWAIT + "awa.status().jobs().size() == 2);\n"),
             "leadership.md",
             List.of(START, AWAIT + "awa.failover().leadership(\"import\").isLeader());\n"),
             "hooks.md",

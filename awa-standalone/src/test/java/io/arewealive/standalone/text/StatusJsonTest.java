@@ -47,6 +47,8 @@ class StatusJsonTest {
                         "instances",
                         "actions",
                         "checks",
+                        "jobs",
+                        "runs",
                         "voters",
                         "security",
                         "nodes",

@@ -21,6 +21,8 @@ import io.arewealive.event.EventType;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Failover;
 import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobState;
+import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LockAttempt;
@@ -53,6 +55,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -153,6 +156,47 @@ abstract class AwaContract {
                 .until(() -> lastRuns()
                         .equals(List.of("nightly FAILED java.lang.IllegalStateException: expected by this test")));
         job.close();
+    }
+
+    @Test
+    void operatorRunsPausesAndForgetsJob() throws InterruptedException {
+        BlockingQueue<Integer> attempts = new LinkedBlockingQueue<>();
+        Registration job = failover()
+                .schedule(
+                        "export",
+                        Schedule.cron("@yearly", ZoneOffset.UTC),
+                        JobOptions.DEFAULT.withRetries(1, Duration.ZERO),
+                        run -> {
+                            attempts.add(run.attempt());
+                            if (run.attempt() == 1) {
+                                throw new IllegalStateException("expected by this test");
+                            }
+                        });
+        awaitJob(
+                "export",
+                status -> status.state() == JobState.WAITING && status.next().isPresent());
+
+        awa().jobs().runNow("export").orElseThrow();
+        assertEquals(List.of(1, 2), List.of(next(attempts), next(attempts)));
+        awaitJob("export", status -> status.lastSuccess().isPresent());
+        awa().jobs().pause("export").orElseThrow();
+        awaitJob("export", status -> status.state() == JobState.PAUSED);
+        awa().jobs().resume("export").orElseThrow();
+        assertTrue(awa().jobs().forget("export").isRefused(Refusal.INVALID));
+
+        job.close();
+        awaitJob("export", status -> status.state() == JobState.UNREGISTERED);
+        awa().jobs().forget("export").orElseThrow();
+        assertTrue(awa().jobs().pause("export").isRefused(Refusal.INVALID));
+    }
+
+    private void awaitJob(String name, Predicate<JobStatus> condition) {
+        awaiting()
+                .until(
+                        () -> awa().status().jobs(),
+                        jobs -> jobs.stream()
+                                .filter(job -> job.name().equals(name))
+                                .anyMatch(condition));
     }
 
     @Test

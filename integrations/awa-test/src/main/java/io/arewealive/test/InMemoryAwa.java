@@ -10,8 +10,10 @@ import io.arewealive.event.EventStream;
 import io.arewealive.event.Events;
 import io.arewealive.exec.Exec;
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Packages;
 import io.arewealive.heartbeat.Heartbeat;
+import io.arewealive.internal.Interruption;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
@@ -66,7 +68,7 @@ public final class InMemoryAwa implements Awa {
     private final TaskThreads threads;
     private final EventListeners listeners;
     private final Leases leases;
-    private final Jobs jobs;
+    private final InMemoryJobs jobs;
     private final InMemoryFailover failover;
     private final KeyValue keyValue;
     private final Questions questions = new InMemoryQuestions();
@@ -83,7 +85,7 @@ public final class InMemoryAwa implements Awa {
         threads = new TaskThreads(node);
         listeners = new EventListeners(node);
         leases = new Leases(node);
-        jobs = new Jobs(node, threads);
+        jobs = new InMemoryJobs(node, threads);
         failover = new InMemoryFailover(node, threads, listeners, jobs, new Locks(node, leases));
         keyValue = new InMemoryKeyValue(node, leases);
         report = new StatusReport(node, new NodeId(new UUID(0, 1)), start);
@@ -176,7 +178,7 @@ public final class InMemoryAwa implements Awa {
                 leases.resume();
                 jobs.startMissed();
             } else {
-                jobs.loseLeases();
+                jobs.interrupt(Interruption.LEASE_LOST);
                 failover.interruptLockedTasks();
             }
         }
@@ -187,13 +189,14 @@ public final class InMemoryAwa implements Awa {
         threads.awaitIdle();
     }
 
-    /** Interrupts leader tasks and jobs, and waits until their threads have ended. Idempotent. */
+    /** Gives runs their time to finish, interrupts them and leader tasks, and waits until their threads have ended. Idempotent. */
     @Override
     public void close() {
+        jobs.finish();
         control(() -> {
             node.close();
             failover.elections().forEach(Election::withdraw);
-            jobs.close();
+            jobs.interrupt(Interruption.STOPPED);
             failover.interruptLockedTasks();
         });
     }
@@ -209,6 +212,11 @@ public final class InMemoryAwa implements Awa {
     }
 
     @Override
+    public Jobs jobs() {
+        return jobs;
+    }
+
+    @Override
     public KeyValue keyValue() {
         return keyValue;
     }
@@ -220,9 +228,7 @@ public final class InMemoryAwa implements Awa {
 
     @Override
     public ClusterStatus status() {
-        return node.read(() -> report.create()
-                .with(Section.LEADERSHIPS, failover.leaderships())
-                .with(Section.SCHEDULES, jobs.status()));
+        return node.read(() -> jobs.addTo(report.create()).with(Section.LEADERSHIPS, failover.leaderships()));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
+import io.arewealive.internal.WorkNames;
 import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,11 +30,11 @@ final class InMemoryFailover implements Failover {
     private final NodeContext node;
     private final TaskThreads threads;
     private final EventListeners events;
-    private final Jobs jobs;
+    private final InMemoryJobs jobs;
     private final Locks locks;
     private final Map<String, Election> elections = new TreeMap<>();
 
-    InMemoryFailover(NodeContext node, TaskThreads threads, EventListeners events, Jobs jobs, Locks locks) {
+    InMemoryFailover(NodeContext node, TaskThreads threads, EventListeners events, InMemoryJobs jobs, Locks locks) {
         this.node = node;
         this.threads = threads;
         this.events = events;
@@ -49,7 +50,7 @@ final class InMemoryFailover implements Failover {
 
     @Override
     public Optional<String> leaderOf(String name) {
-        requireName(name);
+        WorkNames.require(name);
         return node.read(() -> Optional.ofNullable(elections.get(name)).flatMap(Election::leaderName));
     }
 
@@ -68,12 +69,12 @@ final class InMemoryFailover implements Failover {
     public Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
         Objects.requireNonNull(options, "options");
         Objects.requireNonNull(task, "task");
-        return node.compute(() -> jobs.register(checked(name), schedule, task));
+        return node.compute(() -> jobs.register(checked(name), schedule, options, task));
     }
 
     @Override
     public LockAttempt attemptRun(String name, Duration atMost, LeaderTask task) throws Exception {
-        LockAttempt attempt = node.compute(() -> locks.attemptForTask(checked(name), atMost));
+        LockAttempt attempt = node.compute(() -> locks.attemptForTask(checkedLock(name), atMost));
         if (attempt instanceof LockAttempt.Acquired acquired) {
             boolean wasLost;
             try (ClusterLock lock = acquired.lock()) {
@@ -97,7 +98,7 @@ final class InMemoryFailover implements Failover {
 
     @Override
     public LockAttempt attemptLock(String name, Duration atMost) {
-        return node.compute(() -> locks.attempt(checked(name), atMost));
+        return node.compute(() -> locks.attempt(checkedLock(name), atMost));
     }
 
     @Override
@@ -120,7 +121,7 @@ final class InMemoryFailover implements Failover {
     }
 
     Registration holdLockElsewhere(String name) {
-        return locks.holdElsewhere(checked(name));
+        return locks.holdElsewhere(checkedLock(name));
     }
 
     Election election(String name) {
@@ -139,15 +140,14 @@ final class InMemoryFailover implements Failover {
 
     /** Checks the name, and that the node is open. */
     private String checked(String name) {
-        requireName(name);
+        WorkNames.require(name);
         node.requireOpen();
         return name;
     }
 
-    private static void requireName(String name) {
-        if (!Failover.isName(Objects.requireNonNull(name, "name"))) {
-            throw new IllegalArgumentException("\"" + name + "\" is not a valid name: use 1 to 64 letters, digits,"
-                    + " '.', '_' and '-', not beginning with '-', and not '.' or '..'");
-        }
+    private String checkedLock(String name) {
+        WorkNames.requireOfLock(name);
+        node.requireOpen();
+        return name;
     }
 }

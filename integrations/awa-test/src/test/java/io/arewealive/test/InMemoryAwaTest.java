@@ -20,7 +20,6 @@ import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -193,8 +192,7 @@ class InMemoryAwaTest {
                 awa::packages,
                 () -> failover.dismiss("proxy"),
                 () -> store.get("awa/lock/cleanup"),
-                () -> store.list("awa"),
-                () -> failover.schedule("job", Schedule.cron("0 0 2 * * 5#3", ZoneOffset.UTC), due -> {}));
+                () -> store.list("awa"));
         for (Executable operation : operations) {
             String message =
                     assertThrows(UnsupportedOperationException.class, operation).getMessage();

@@ -37,8 +37,11 @@ public final class Protocol {
     /** From this version on, the end of a lock is a second key of its lease. Earlier holders would misjudge the revision of an extended lock. */
     public static final int LOCK_ENDS = 9;
 
+    /** From this version on, a node records which jobs it has, and obeys the requests of operators for them. */
+    public static final int STORED_JOBS = 10;
+
     /** The version of this software. */
-    public static final int VERSION = 9;
+    public static final int VERSION = 10;
 
     private Protocol() {}
 }

@@ -59,7 +59,8 @@ public record InstanceEntry(
                 progress.lastIndex());
     }
 
-    static boolean isStoredIn(DiscoveryRow row) {
+    /** Returns whether this is the row of a node. */
+    public static boolean isStoredIn(DiscoveryRow row) {
         return row.key().startsWith(KEY_PREFIX);
     }
 

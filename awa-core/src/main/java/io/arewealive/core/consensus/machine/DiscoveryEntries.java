@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -96,7 +97,7 @@ final class DiscoveryEntries {
     List<RowChange> renewal(InstanceEntry own) {
         List<RowChange> changes = new ArrayList<>(List.of(put(own)));
         if (own.hasData()) {
-            ClusterEntry cluster = currentCluster();
+            ClusterEntry cluster = own.quorum() ? currentCluster().withStop(OptionalLong.empty()) : currentCluster();
             if (view.rowOf(own.node()).isEmpty() || !view.cluster().equals(Optional.of(cluster))) {
                 changes.add(put(cluster));
             }
@@ -126,9 +127,14 @@ final class DiscoveryEntries {
     ClusterEntry nextCluster() {
         UUID unique = BootstrapConsensus.newClusterId(random);
         long floor = Math.max(lastToken() + KvState.MAX_LOST_GRANTS, FencingTokens.floorAt(context.now.wallMillis()));
+        // A node that has left its row behind may have worked after the recorded stop.
+        boolean allStoppedCleanly = deleteGone(node -> true).isEmpty();
         return view.cluster()
-                .map(stored ->
-                        new ClusterEntry(stored.clusterId(), stored.epoch().next(unique), floor))
+                .map(stored -> new ClusterEntry(
+                        stored.clusterId(),
+                        stored.epoch().next(unique),
+                        floor,
+                        allStoppedCleanly ? stored.stoppedMillis() : OptionalLong.empty()))
                 .orElseGet(() -> new ClusterEntry(unique, Epoch.FIRST, floor));
     }
 

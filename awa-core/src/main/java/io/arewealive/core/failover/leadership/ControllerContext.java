@@ -37,6 +37,10 @@ public record ControllerContext(
         return wall.get().plusMillis(MajorityClock.offsetMillis(snapshot.get().status()));
     }
 
+    ControllerContext withStore(Store other) {
+        return new ControllerContext(incarnation, snapshot, records, other, guard, nanos, wall);
+    }
+
     /** Submits commands to the replicated log. */
     @FunctionalInterface
     public interface Store {

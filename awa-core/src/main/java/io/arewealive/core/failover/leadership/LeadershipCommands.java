@@ -5,8 +5,6 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.Decision;
-import io.arewealive.core.failover.rules.RunLease;
-import io.arewealive.core.failover.rules.ScheduledRun;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.kv.KvValue;
@@ -38,28 +36,6 @@ public final class LeadershipCommands {
                     0));
         } else if (write instanceof Decision.Withdraw withdraw) {
             return new Command.Write(new KvWrite.Unset(candidateKey(withdraw.name(), withdraw.candidate())));
-        }
-        return new Command.Write(ofJob(write));
-    }
-
-    private static KvWrite ofJob(Decision.Write write) {
-        if (write instanceof Decision.ClaimRun claim) {
-            ScheduledRun run = claim.run();
-            KvValue holder = LeadershipRecords.RUN_LEASES.write(
-                    new RunLease.Holder(run.node(), run.start(), run.due(), claim.exitProofDigest()));
-            // Readers may see the changes one by one, and a run in progress without its lease would count as lost.
-            return new KvWrite.All(List.of(
-                    new KvWrite.Grant(claim.lease()),
-                    new KvWrite.SetAtRevision(
-                            LeadershipRecords.RUN_LEASES.key(claim.name()), 0, holder, KvWrite.NEW_LEASE),
-                    LeadershipRecords.RUNS.writeAt(claim.revision(), claim.name(), run)));
-        } else if (write instanceof Decision.EndRun end) {
-            KvWrite outcome = LeadershipRecords.RUNS.writeAt(end.revision(), end.name(), end.run());
-            return end.lease() == 0 ? outcome : new KvWrite.All(List.of(outcome, new KvWrite.Revoke(end.lease())));
-        } else if (write instanceof Decision.RenewRun renew) {
-            return new KvWrite.Renew(renew.lease());
-        } else if (write instanceof Decision.ReleaseRun release) {
-            return new KvWrite.Revoke(release.lease());
         }
         throw new AssertionError("unhandled " + write);
     }

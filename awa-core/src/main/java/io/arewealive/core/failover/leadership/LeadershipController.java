@@ -3,14 +3,17 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.jobs.JobController;
+import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.Decision;
-import io.arewealive.core.failover.rules.DueTimes;
 import io.arewealive.core.failover.rules.LeadershipRules;
 import io.arewealive.core.failover.rules.LeaseTiming;
-import io.arewealive.core.failover.rules.ScheduleRules;
+import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.schedule.ScheduleRules;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.Attendance;
@@ -27,10 +30,9 @@ import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
-import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.failover.ScheduledTask;
+import io.arewealive.internal.WorkNames;
 import io.arewealive.kv.KvKeys;
-import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
 import io.arewealive.status.Problem;
 import java.time.Duration;
@@ -48,7 +50,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -78,16 +82,20 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private final Queue<Runnable> pendingFacts = new ConcurrentLinkedQueue<>();
     private final Set<LockedTask> lockedTasks = ConcurrentHashMap.newKeySet();
     private final CountDownLatch done = new CountDownLatch(1);
-    private final ScheduledTaskRunner runs;
+    private final JobController jobs;
+    private final ControllerContext lockContext;
+
+    /** The writes for locks without an outcome. A closing node waits for them, because releases are among them. */
+    private final AtomicInteger lockWrites = new AtomicInteger();
+
     private final Drivers drivers;
     private final Thread thread;
-    private boolean started;
+    private volatile boolean started;
     private volatile SortedMap<String, LeadershipState> leadershipStates = Collections.emptySortedMap();
-    private volatile Map<String, String> conflicts = Map.of();
+
     private volatile boolean closing;
+    private volatile boolean hasWaitedForJobs;
     private volatile boolean waitsForTurn;
-    /** Used by the event loop only. */
-    private boolean hasCheckedFormerRuns;
 
     // used by the controller thread only
     private final LeadershipRules leaderships;
@@ -114,10 +122,13 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 context.incarnation(),
                 context.guard().map(CrashNotifier::secretDigest).orElse(""),
                 timing.apply(context.snapshot().get()));
-        this.runs = new ScheduledTaskRunner(
+        this.jobs = new JobController(
                 threads,
-                (name, how, why) -> submit(
-                        () -> schedules.ended(name, how, why, context.wall().get())));
+                schedules,
+                this::submit,
+                (command, then) -> context.store().submit(command, JobDecision.WRITE_TIMEOUT, then),
+                context::clusterTime);
+        this.lockContext = context.withStore(this::writeForLock);
         this.drivers = new Drivers(this, threads, context);
         this.thread = threads.restarting("awa-leadership-" + threads.node(), this::run);
         context.records().addListener(() -> LockSupport.unpark(thread));
@@ -158,6 +169,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     /** Stops all leader tasks and ends the thread, so that {@link #close} does not wait for writes of a node that a test has crashed. */
     public void abandon() {
         participations.values().forEach(Participation::close);
+        jobs.abort();
         evaluateAfter(thread::interrupt);
     }
 
@@ -167,20 +179,8 @@ public final class LeadershipController implements Failover, AutoCloseable {
         if (waitsForTurn) {
             LockSupport.unpark(thread);
         }
-        if (!hasCheckedFormerRuns && context.snapshot().get().status().synced()) {
-            checkFormerRuns();
-        }
-    }
-
-    /** Starts the thread if an earlier start of this node ended during a run, to record that even if this start has no job. */
-    private void checkFormerRuns() {
-        RecordSnapshot records = context.records().snapshot();
-        NodeId self = context.snapshot().get().status().viewerId();
-        hasCheckedFormerRuns = records.isComplete() && context.records().isCurrent();
-        if (records.all(LeadershipRecords.RUNS).values().stream()
-                .flatMap(stored -> stored.record().stream())
-                .anyMatch(run -> run.state() == RunState.RUNNING && run.node().equals(self))) {
-            startThread();
+        if (!started && JobRecords.existIn(context.records().snapshot())) {
+            startThread(); // a node without jobs reports lost and overdue runs, too
         }
     }
 
@@ -192,7 +192,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
     @Override
     public Optional<String> leaderOf(String name) {
-        requireName(name);
+        WorkNames.require(name);
         NodeSnapshot snapshot = context.snapshot().get();
         return LeadershipView.of(context.records().snapshot(), snapshot.status().quorum()).leaderships().stream()
                 .filter(leadership -> leadership.name().equals(name))
@@ -202,7 +202,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
     @Override
     public boolean isLeader(String name) {
-        requireName(name);
+        WorkNames.require(name);
         return findParticipation(name).filter(Participation::isLeader).isPresent();
     }
 
@@ -344,9 +344,14 @@ public final class LeadershipController implements Failover, AutoCloseable {
         return drivers.status();
     }
 
-    /** Returns the jobs for which nodes have different schedules, by name, with a description. */
-    public Map<String, String> scheduleConflicts() {
-        return conflicts;
+    /** Returns whether this node has a job or is a candidate. */
+    public boolean hasWork() {
+        return jobs.hasJobs() || !participations.isEmpty();
+    }
+
+    /** Returns the jobs of this node. */
+    public JobController jobs() {
+        return jobs;
     }
 
     @Override
@@ -359,16 +364,8 @@ public final class LeadershipController implements Failover, AutoCloseable {
     public Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
         Objects.requireNonNull(options, "options");
         Objects.requireNonNull(task, "task");
-        DueTimes due = ScheduleTimes.of(schedule);
         begin(name);
-        runs.put(name, task);
-        submit(() ->
-                schedules.enter(name, schedule.toString(), due, schedule.makesUp(), options, context.clusterTime()));
-        return () -> {
-            if (runs.remove(name, task)) {
-                submit(() -> schedules.withdraw(name));
-            }
-        };
+        return jobs.register(name, schedule, options, task);
     }
 
     @Override
@@ -378,14 +375,12 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
     @Override
     public LockAttempt attemptLock(String name, Duration atMost) {
-        begin(name);
-        return new LockRequest(context, name, atMost).attempt();
+        return lockRequest(name, atMost).attempt();
     }
 
     @Override
     public LockAttempt attemptRun(String name, Duration atMost, LeaderTask task) throws Exception {
-        begin(name);
-        return new LockRequest(context, name, atMost).run(task, this::keepRenewing);
+        return lockRequest(name, atMost).run(task, this::keepRenewing);
     }
 
     private synchronized Registration keepRenewing(LockedTask task) {
@@ -400,21 +395,28 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
     @Override
     public LockAttempt awaitLock(String name, Duration atMost, Duration timeout) throws InterruptedException {
-        begin(name);
-        return new LockRequest(context, name, atMost).await(timeout, this::begin);
+        return lockRequest(name, atMost).await(timeout, this::begin);
+    }
+
+    private LockRequest lockRequest(String name, Duration atMost) {
+        WorkNames.requireOfLock(name);
+        begin();
+        return new LockRequest(lockContext, name, atMost);
+    }
+
+    private void writeForLock(Command command, Duration timeout, Consumer<Outcome> then) {
+        lockWrites.incrementAndGet();
+        context.store().submit(command, timeout, outcome -> {
+            then.accept(outcome);
+            if (lockWrites.decrementAndGet() == 0 && closing) {
+                LockSupport.unpark(thread);
+            }
+        });
     }
 
     private void begin(String name) {
-        requireName(name);
+        WorkNames.require(name);
         begin();
-    }
-
-    private static void requireName(String name) {
-        if (!Failover.isName(Objects.requireNonNull(name, "name"))) {
-            throw new IllegalArgumentException(
-                    "\"" + name
-                            + "\" is not a valid name: use 1 to 64 letters, digits, '.', '_' and '-', not beginning with '-', and not '.' or '..'");
-        }
     }
 
     private synchronized void begin() {
@@ -473,8 +475,12 @@ public final class LeadershipController implements Failover, AutoCloseable {
             leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
             afterDecisions.forEach(this::isolated);
             afterDecisions.clear();
-            decideSchedules(snapshot, records);
+            jobs.evaluate(
+                    records,
+                    context.snapshot().get(),
+                    timing.apply(context.snapshot().get()));
             context.guard()
+                    .filter(guard -> !leaderships.isDone() || !schedules.isDone())
                     .ifPresent(guard -> guard.setRecipients(
                             schedules.isDone()
                                     ? Successors.of(context.snapshot().get(), states.leaderships())
@@ -495,23 +501,13 @@ public final class LeadershipController implements Failover, AutoCloseable {
         done.countDown();
     }
 
-    private void decideSchedules(ClusterSnapshot snapshot, RecordSnapshot records) {
-        LastRecovery.in(records).ifPresent(schedules::skipUntil);
-        schedules.setTiming(timing.apply(context.snapshot().get()));
-        schedules.leasesLost(context.snapshot().get().keys().freshness()::isLeaseLost);
-        schedules
-                .decide(snapshot, RunLeases.of(records), now(), context.clusterTime())
-                .forEach(this::execute);
-        conflicts = schedules.conflicts(snapshot);
-    }
-
     /** A step that fails must not discard or delay those of other leaderships and jobs. */
     private void isolated(Runnable step) {
         threads.reportingFailures(thread.getName(), step).run();
     }
 
     private boolean isDone() {
-        return closing && lockedTasks.isEmpty() && leaderships.isDone() && schedules.isDone();
+        return closing && lockedTasks.isEmpty() && leaderships.isDone() && schedules.isDone() && lockWrites.get() == 0;
     }
 
     private ClusterSnapshot snapshot(LeadershipStates states, boolean isComplete) {
@@ -522,8 +518,6 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 status.viewer(),
                 isComplete,
                 states.leaderships(),
-                states.runs(),
-                states.unreadableRuns(),
                 ObservedNodes.of(status),
                 snapshot.joined() && status.quorum());
     }
@@ -546,28 +540,20 @@ public final class LeadershipController implements Failover, AutoCloseable {
             } else {
                 part.lost(stop.token());
             }
-        } else if (decision instanceof Decision.Begin begin) {
-            runs.begin(begin.name(), begin);
-        } else if (decision instanceof Decision.Interrupt interrupt) {
-            LOG.warn("node={} the run of {} has lost its lease and is interrupted", threads.node(), interrupt.name());
-            runs.interrupt(interrupt.name());
-        } else if (decision instanceof Decision.BrokenJob broken) {
-            threads.failed("the search for the next due time of the job " + broken.name(), broken.cause());
         } else if (decision instanceof Decision.Write write) {
             context.store()
                     .submit(
                             LeadershipCommands.command(write),
                             write.timeout(),
-                            outcome -> submit(() -> written(write, outcome)));
+                            outcome -> submit(() -> leaderships.written(write.number(), outcome, now())));
         }
     }
 
-    private void written(Decision.Write write, Outcome outcome) {
-        if (write instanceof Decision.JobWrite) {
-            schedules.written(write.number(), outcome);
-        } else {
-            leaderships.written(write.number(), outcome, now());
-        }
+    /** Begins no further run of a job, and waits for those in progress. */
+    public void finishJobs() {
+        long startNanos = now();
+        jobs.finish();
+        hasWaitedForJobs = now() - startNanos > STOP_TIMEOUT.toNanos();
     }
 
     /** Releases all leaderships, so that other nodes take over immediately. Those that cannot be released in time end with their leases. */
@@ -581,12 +567,15 @@ public final class LeadershipController implements Failover, AutoCloseable {
         }
         participations.values().forEach(Participation::close);
         drivers.close();
-        runs.close();
+        jobs.abort();
         lockedTasks.forEach(LockedTask::interrupt);
-        submit(schedules::withdrawAll);
+
         LockSupport.unpark(thread);
         try {
-            if (!done.await(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            // Without a quorum, leaving needs the rest of the time that a node has to close.
+            boolean isLate =
+                    hasWaitedForJobs && !context.snapshot().get().status().quorum();
+            if (!done.await(isLate ? 0 : STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.info(
                         "node={} could not withdraw from all leaderships in time; its leases expire by themselves",
                         threads.node());

@@ -3,16 +3,11 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.LeaderRecord;
-import io.arewealive.core.failover.rules.RunLease;
-import io.arewealive.core.failover.rules.ScheduledRun;
 import io.arewealive.core.records.RecordType;
-import io.arewealive.core.records.StoredRecord;
-import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.node.NodeId;
 import java.time.Instant;
-import java.util.Optional;
 
-/** The records of leaderships, candidates, scheduled jobs and locks. */
+/** The records of leaderships, candidates and locks. */
 final class LeadershipRecords {
 
     /** The holder of a leadership, by its name. The record is bound to a lease whose number is the fencing token. */
@@ -49,41 +44,6 @@ final class LeadershipRecords {
                     fields.integer("priority"),
                     fields.flag("hasWork", false)));
 
-    /** The last run of a scheduled job, by its name. */
-    static final RecordType<ScheduledRun> RUNS = RecordType.in(
-            "schedule/",
-            (run, fields) -> fields.put("node", run.node())
-                    .put("name", run.name())
-                    .put("start", run.start())
-                    .put("schedule", run.schedule())
-                    .put("due", run.due())
-                    .put("state", run.state())
-                    .put("began", run.began())
-                    .put("ended", run.ended().map(Instant::toString))
-                    .put("message", run.message())
-                    .putIfSet("leased", run.isLeased()),
-            fields -> new ScheduledRun(
-                    fields.text("schedule"),
-                    fields.time("due"),
-                    fields.node("node"),
-                    fields.text("name"),
-                    fields.number("start"),
-                    fields.word("state", RunState.class),
-                    fields.time("began"),
-                    fields.findTime("ended"),
-                    fields.findText("message"),
-                    fields.flag("leased", false)));
-
-    /** The run in progress of a scheduled job, by its name. The record is bound to a lease whose number is the fencing token. */
-    static final RecordType<RunLease.Holder> RUN_LEASES = RecordType.in(
-            "schedule-lease/",
-            (holder, fields) -> fields.put("node", holder.node())
-                    .put("start", holder.start())
-                    .put("due", holder.due())
-                    .put("exitProof", holder.exitProofDigest()),
-            fields -> new RunLease.Holder(
-                    fields.node("node"), fields.number("start"), fields.time("due"), fields.text("exitProof")));
-
     /** The holder of a lock, by its name. Informs operators only. */
     static final RecordType<LockHolder> LOCKS = RecordType.in(
             KvState.LOCKS,
@@ -95,12 +55,6 @@ final class LeadershipRecords {
     record LockHolder(NodeId node, String name, Instant since) {}
 
     private LeadershipRecords() {}
-
-    /** Returns why a record that must be bound to a lease cannot be used. */
-    static Optional<String> problemOfLeased(StoredRecord<?> stored) {
-        return stored.problem()
-                .or(() -> stored.lease() == 0 ? Optional.of("its record is not bound to a lease") : Optional.empty());
-    }
 
     /** Returns the name of the record of a candidate. */
     static String candidate(String leadership, NodeId node) {

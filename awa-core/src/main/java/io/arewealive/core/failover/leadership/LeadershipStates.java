@@ -4,7 +4,6 @@ import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
-import io.arewealive.core.failover.rules.ClusterSnapshot.StoredRun;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.failover.rules.LeadershipEnd;
 import io.arewealive.core.records.RecordSnapshot;
@@ -20,17 +19,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
- * The leaderships and scheduled jobs according to the replicated records. Immutable.
+ * The leaderships according to the replicated records. Immutable.
  *
  * @param leaderships the holder, the candidates and the former holder of each leadership, by its name
- * @param runs the last run of each scheduled job, by its name
- * @param unreadableRuns the scheduled jobs whose record cannot be read; they do not run until an operator deletes it
  */
-public record LeadershipStates(
-        SortedMap<String, LeadershipState> leaderships, SortedMap<String, StoredRun> runs, Set<String> unreadableRuns) {
+public record LeadershipStates(SortedMap<String, LeadershipState> leaderships) {
 
     /** Returns the states in these records. */
     public static LeadershipStates of(RecordSnapshot records) {
@@ -53,18 +48,9 @@ public record LeadershipStates(
                             holder.flatMap(LeadershipStates::lease),
                             candidates.getOrDefault(name, List.of()),
                             Optional.ofNullable(former.get(name)).flatMap(each -> former(name, each)),
-                            holder.flatMap(LeadershipRecords::problemOfLeased)));
+                            holder.flatMap(StoredRecord::problemOfLeased)));
         }
-        SortedMap<String, StoredRun> runs = new TreeMap<>();
-        records.all(LeadershipRecords.RUNS)
-                .forEach((job, stored) ->
-                        stored.record().ifPresent(run -> runs.put(job, new StoredRun(run, stored.revision()))));
-        return new LeadershipStates(
-                Collections.unmodifiableSortedMap(states),
-                Collections.unmodifiableSortedMap(runs),
-                records.all(LeadershipRecords.RUNS).keySet().stream()
-                        .filter(job -> !runs.containsKey(job))
-                        .collect(Collectors.toUnmodifiableSet()));
+        return new LeadershipStates(Collections.unmodifiableSortedMap(states));
     }
 
     private static Optional<HeldLease> lease(StoredRecord<LeaderRecord> stored) {

@@ -4,14 +4,10 @@ import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
-import io.arewealive.core.failover.rules.RunLease;
-import io.arewealive.core.failover.rules.ScheduledRun;
 import io.arewealive.core.failover.rules.Succession;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.Failover;
 import io.arewealive.failover.LeadershipStatus;
-import io.arewealive.failover.ScheduleStatus;
-import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import java.util.List;
@@ -23,14 +19,12 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * The status of leaderships and scheduled jobs according to the replicated records, also on nodes that do not participate.
+ * The status of leaderships according to the replicated records, also on nodes that do not participate.
  *
  * @param states the holder and the candidates of each leadership, by its name
  * @param leaderships the status of all leaderships, sorted by name
- * @param schedules the last run of all scheduled jobs, sorted by name
  */
-public record LeadershipView(
-        SortedMap<String, LeadershipState> states, List<LeadershipStatus> leaderships, List<ScheduleStatus> schedules) {
+public record LeadershipView(SortedMap<String, LeadershipState> states, List<LeadershipStatus> leaderships) {
 
     /** The status with and without a quorum. */
     private record Both(LeadershipView withQuorum, LeadershipView withoutQuorum) {}
@@ -52,9 +46,6 @@ public record LeadershipView(
                 states.leaderships().entrySet().stream()
                         .filter(each -> Failover.isName(each.getKey()) && isCurrent(each.getValue()))
                         .map(each -> status(each.getKey(), each.getValue(), quorum))
-                        .toList(),
-                states.runs().entrySet().stream()
-                        .map(each -> status(each.getKey(), each.getValue().run(), RunLeases.of(records)))
                         .toList());
     }
 
@@ -71,12 +62,6 @@ public record LeadershipView(
                 .map(each -> each.withNext(
                         Succession.next(each.name(), Objects.requireNonNull(states.get(each.name())), neighbours)))
                 .toList();
-    }
-
-    private static ScheduleStatus status(String name, ScheduledRun run, Map<String, RunLease> leases) {
-        var status = new ScheduleStatus(
-                name, run.schedule(), run.due(), run.name(), run.state(), run.began(), run.ended(), run.message());
-        return run.state() == RunState.RUNNING && run.isLeased() && !leases.containsKey(name) ? status.lost() : status;
     }
 
     private static LeadershipStatus status(String name, LeadershipState state, boolean quorum) {

@@ -8,6 +8,7 @@ import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -48,21 +49,32 @@ record LockRequest(ControllerContext context, String name, Duration atMost) {
     }
 
     /**
-     * Waits for the lock. It polls the local copy of the records, so that waiting callers add nothing to the replicated log.
+     * Waits for the lock. Callers poll the local copy of the records, and only the first in the queue tries to acquire it.
      *
      * @param requireOpen throws if the node is closed
      */
     LockAttempt await(Duration timeout, Runnable requireOpen) throws InterruptedException {
         long deadlineNanos = nowNanos() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
-        LockAttempt attempt = write();
-        while (attempt.acquired().isEmpty() && deadlineNanos - nowNanos() > 0) {
-            do {
-                TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL_NANOS);
-                requireOpen.run();
-            } while (!appearsAvailable() && deadlineNanos - nowNanos() > 0);
-            attempt = write();
+        KvWrite unused = new KvWrite.Grant(atMost); // rejects an invalid time before the wait
+        try (var queue = new LockQueue(context, name)) {
+            LockAttempt attempt = writeIfFirst(queue);
+            while (attempt.acquired().isEmpty() && deadlineNanos - nowNanos() > 0) {
+                do {
+                    queue.keepPlace();
+                    TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL_NANOS);
+                    requireOpen.run();
+                } while (!appearsAvailable() && deadlineNanos - nowNanos() > 0);
+                attempt = writeIfFirst(queue);
+            }
+            return logged(attempt);
         }
-        return logged(attempt);
+    }
+
+    /** Without a quorum the queue is unknown, and the write provides the reason. */
+    private LockAttempt writeIfFirst(LockQueue queue) {
+        return queue.isFirst() || !context.snapshot().get().status().quorum()
+                ? write()
+                : new LockAttempt.LockedElsewhere();
     }
 
     private long nowNanos() {

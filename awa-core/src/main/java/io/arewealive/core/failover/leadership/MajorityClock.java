@@ -8,7 +8,7 @@ import java.util.stream.DoubleStream;
  * The median of the clocks of all online nodes, so that a single wrong clock does not start jobs. Of an even number of clocks the earlier
  * of the two middle ones counts, so that no job starts too early.
  */
-final class MajorityClock {
+public final class MajorityClock {
 
     /** Smaller differences are ignored. */
     private static final long TOLERANCE_MILLIS = 500;
@@ -16,7 +16,7 @@ final class MajorityClock {
     private MajorityClock() {}
 
     /** Returns the difference between that time and the clock of this node, in milliseconds. */
-    static long offsetMillis(ClusterStatus status) {
+    public static long offsetMillis(ClusterStatus status) {
         double[] offsets = DoubleStream.concat(
                         DoubleStream.of(0),
                         status.nodes().stream()

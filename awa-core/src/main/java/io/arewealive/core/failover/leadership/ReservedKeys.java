@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import java.util.List;
@@ -16,14 +17,16 @@ public final class ReservedKeys {
     /** The directory below {@code awa/} that records on which nodes packages may run. */
     public static final String PACKAGE_PRESENCES = "presence/";
 
-    private static final List<String> PREFIXES = List.of(
-            KvKeys.OWN + PACKAGE_PRESENCES,
-            LeadershipRecords.HOLDERS.prefix(),
-            LeadershipRecords.CANDIDATES.prefix(),
-            LeadershipRecords.LOCKS.prefix(),
-            KvKeys.OWN + KvState.LOCK_ENDS,
-            LeadershipRecords.RUN_LEASES.prefix(),
-            LeadershipRecords.RUNS.prefix());
+    private static final List<String> PREFIXES = Stream.concat(
+                    JobRecords.prefixes().stream(),
+                    Stream.of(
+                            KvKeys.OWN + PACKAGE_PRESENCES,
+                            LeadershipRecords.HOLDERS.prefix(),
+                            LeadershipRecords.CANDIDATES.prefix(),
+                            LeadershipRecords.LOCKS.prefix(),
+                            KvKeys.OWN + KvState.LOCK_ENDS,
+                            LockQueue.WAITERS.prefix()))
+            .toList();
 
     private ReservedKeys() {}
 

@@ -36,7 +36,7 @@ public final class Successors {
                 .toList();
     }
 
-    /** Returns the same, followed by all other nodes that are online: no record states which nodes have a job. */
+    /** Returns the same, followed by all other nodes that are online: each of them can record the loss of a run. */
     static List<GuardEndpoint> withJobs(NodeSnapshot snapshot, Map<String, LeadershipState> leaderships) {
         Stream<GuardEndpoint> others = snapshot.status().nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE

@@ -15,8 +15,6 @@ import java.util.TreeMap;
  * @param name the name of this node
  * @param complete whether all records have been read
  * @param leadershipStates all leaderships, by name
- * @param runs the last run of each scheduled job, by the name of the job
- * @param unreadable the names of the scheduled jobs whose record cannot be read
  * @param nodes the nodes of the node table, including this one
  * @param quorum whether this node has joined and there is a quorum, so that records can be written
  */
@@ -25,8 +23,7 @@ public record ClusterSnapshot(
         String name,
         boolean complete,
         SortedMap<String, LeadershipState> leadershipStates,
-        SortedMap<String, StoredRun> runs,
-        Set<String> unreadable,
+
         Map<NodeId, ObservedNode> nodes,
         boolean quorum) {
 
@@ -52,9 +49,6 @@ public record ClusterSnapshot(
             candidates = List.copyOf(candidates);
         }
     }
-
-    /** The last run of a scheduled job, and the revision of its record. */
-    public record StoredRun(ScheduledRun run, long revision) {}
 
     /** The holder of a leadership, its lease, and the revision of its record. */
     public record HeldLease(LeaderRecord holder, long lease, long revision) {
@@ -104,7 +98,7 @@ public record ClusterSnapshot(
                         former.candidates(),
                         former.held().map(FormerHolder::ended),
                         Optional.empty())));
-        return new ClusterSnapshot(self, name, complete, free, runs, unreadable, nodes, quorum);
+        return new ClusterSnapshot(self, name, complete, free, nodes, quorum);
     }
 
     LeadershipState leadershipState(String what) {

@@ -6,7 +6,6 @@ import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.node.NodeId;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Predicts the next leader, by the same rules as the election. */
@@ -28,8 +27,7 @@ public final class Succession {
                     state.candidates(),
                     Optional.of(new FormerHolder(held.holder(), LeadershipEnd.LEASE_EXPIRED)),
                     Optional.empty());
-            var snapshot = new ClusterSnapshot(
-                    holder, "", true, new TreeMap<>(Map.of(name, vacant)), new TreeMap<>(), Set.of(), others, true);
+            var snapshot = new ClusterSnapshot(holder, "", true, new TreeMap<>(Map.of(name, vacant)), others, true);
             return new LeaderPlacement(name, snapshot).first().map(Candidate::name);
         });
     }

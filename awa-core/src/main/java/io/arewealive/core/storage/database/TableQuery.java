@@ -26,7 +26,8 @@ public interface TableQuery<T> {
             return run();
         } catch (SQLException e) {
             rollBack(connection, e);
-            if (MISSING.stream().noneMatch(state -> Schema.isOfClass(e, state))) {
+            // SQLite has no SQL states.
+            if (e.getSQLState() != null && MISSING.stream().noneMatch(state -> Schema.isOfClass(e, state))) {
                 throw e;
             }
         }

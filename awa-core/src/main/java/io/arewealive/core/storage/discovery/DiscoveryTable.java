@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.TableQuery;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -36,6 +37,9 @@ public final class DiscoveryTable {
     /** The SQL states of a duplicate key, and of a transaction that was rolled back in favor of another one. */
     private static final Set<String> CONFLICTS = Set.of("23000", "23505", "40001", "40P01");
 
+    /** SQLite has no SQL states. These are its codes of a busy database and a violated constraint. */
+    private static final Set<Integer> SQLITE_CONFLICTS = Set.of(5, 19);
+
     private static final int MAX_ROWS = 20_000;
 
     private final DataSource database;
@@ -51,6 +55,22 @@ public final class DiscoveryTable {
         try (var connection = new LimitedConnection(database.getConnection())) {
             return list(connection);
         }
+    }
+
+    /** Returns whether the connections are marked as read-only. */
+    public boolean isReadOnly() throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            return connection.isReadOnly();
+        }
+    }
+
+    /** Returns all rows, after a write that is rolled back because its second change matches no row. */
+    public List<DiscoveryRow> listIfWritable() throws SQLException {
+        List<DiscoveryRow> rows = list();
+        change(List.of(
+                RowChange.put(RowChange.ABSENT, new DiscoveryRow("-1", 1, "-")),
+                RowChange.put(1, new DiscoveryRow("-2", 1, "-"))));
+        return rows;
     }
 
     /** Returns one row. */
@@ -113,7 +133,10 @@ public final class DiscoveryTable {
             connection.endTransaction(applied);
             return applied;
         } catch (SQLException e) {
-            if (!CONFLICTS.contains(String.valueOf(e.getSQLState()))) {
+            boolean isConflict = e.getSQLState() == null
+                    ? SQLITE_CONFLICTS.contains(e.getErrorCode())
+                    : CONFLICTS.contains(e.getSQLState());
+            if (!isConflict) {
                 throw e;
             }
             connection.endTransaction(false);

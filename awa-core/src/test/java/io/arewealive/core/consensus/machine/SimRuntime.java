@@ -12,7 +12,7 @@ import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.TieBreakerAnswer;
-import io.arewealive.core.failover.leadership.LastRecovery;
+import io.arewealive.core.failover.jobs.LastRecovery;
 import io.arewealive.core.storage.log.LogFailedException;
 import io.arewealive.core.storage.log.LogStalledException;
 import io.arewealive.core.storage.log.SimDisk;

@@ -9,7 +9,7 @@ class LeadershipRecordsTest {
     void formatsAreThoseOfReleasedVersions() {
         StoredTexts.assertUnchanged("leader", LeadershipRecords.HOLDERS);
         StoredTexts.assertUnchanged("candidate", LeadershipRecords.CANDIDATES);
-        StoredTexts.assertUnchanged("scheduled-run", LeadershipRecords.RUNS);
+
         StoredTexts.assertUnchanged("lock", LeadershipRecords.LOCKS);
     }
 }

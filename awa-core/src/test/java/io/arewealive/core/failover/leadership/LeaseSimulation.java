@@ -9,18 +9,24 @@ import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.ClusterState.Applied;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.failover.jobs.JobCommands;
+import io.arewealive.core.failover.jobs.JobEntries;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.core.failover.rules.Decision;
 import io.arewealive.core.failover.rules.LeadershipRules;
 import io.arewealive.core.failover.rules.LeaseTiming;
-import io.arewealive.core.failover.rules.ScheduleRules;
+import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.schedule.JobSnapshot;
+import io.arewealive.core.failover.schedule.ScheduleRules;
 import io.arewealive.core.records.RecordCache;
 import io.arewealive.failover.JobOptions;
-import io.arewealive.failover.ScheduleStatus.RunState;
+import io.arewealive.failover.Schedule;
+import io.arewealive.internal.DueTimes;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +40,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Simulates three nodes in virtual time that compete for the same leaderships and run the same scheduled job. They use the real replicated
@@ -64,6 +71,8 @@ final class LeaseSimulation {
     private final Map<String, Long> tokens = new HashMap<>();
     /** The due times for which the job was started. */
     private final Set<Instant> startedRuns = new TreeSet<>();
+
+    private final Map<Instant, Integer> nextAttempts = new HashMap<>();
 
     private long now;
     private long eventCount;
@@ -129,7 +138,8 @@ final class LeaseSimulation {
         for (Instant due = EPOCH.plusNanos(FAULT_PERIOD + QUIET_PERIOD / 2);
                 due.isBefore(EPOCH.plusNanos(last - SECOND));
                 due = due.plus(JOB_INTERVAL)) {
-            Instant expected = new IntervalTimes(JOB_INTERVAL).after(due).orElseThrow();
+            Instant expected = DueTimes.of(Schedule.every(JOB_INTERVAL), JobOptions.DEFAULT)
+                    .after(due);
             require(
                     startedRuns.contains(expected) || !expected.isBefore(EPOCH.plusNanos(last - SECOND)),
                     "the run due at " + expected + " is missing");
@@ -256,6 +266,11 @@ final class LeaseSimulation {
             this.number = number;
         }
 
+        /** The runs of one node are repeated, and those of the others are not. */
+        private JobOptions options() {
+            return number == 2 ? JobOptions.DEFAULT.withRerunIfLost() : JobOptions.DEFAULT;
+        }
+
         private long clock() {
             return (long) (now * clockRate);
         }
@@ -286,7 +301,7 @@ final class LeaseSimulation {
             leaderships = new LeadershipRules(incarnation, exitProof(), TIMING);
             schedules = new ScheduleRules(incarnation, exitProof(), TIMING);
             runToken = 0;
-            schedules.enter("tick", "every 2s", new IntervalTimes(JOB_INTERVAL), true, JobOptions.DEFAULT, wall());
+            schedules.enter("tick", DueTimes.of(Schedule.every(JOB_INTERVAL), options()), true, options(), wall());
             NAMES.forEach(name -> leaderships.enter(name, name.equals("a") ? number : 0, false));
             readAll();
             run(this::decide);
@@ -336,18 +351,22 @@ final class LeaseSimulation {
                             false)));
             LeadershipStates states = LeadershipStates.of(records.snapshot());
             var snapshot = new ClusterSnapshot(
-                    id(number),
-                    "n" + number,
-                    records.isComplete(),
-                    states.leaderships(),
-                    states.runs(),
-                    states.unreadableRuns(),
-                    nodes,
-                    !isDisconnected());
+                    id(number), "n" + number, records.isComplete(), states.leaderships(), nodes, !isDisconnected());
+
             leaderships.decide(snapshot, clock(), wall()).forEach(this::execute);
-            schedules
-                    .decide(snapshot, RunLeases.of(records.snapshot()), clock(), wall())
-                    .forEach(this::execute);
+            Map<NodeId, JobSnapshot.Member> members = new TreeMap<>();
+            nodes.forEach((id, node) -> members.put(
+                    id,
+                    new JobSnapshot.Member(node.name(), node.online() ? NodeState.ONLINE : NodeState.OFFLINE, false)));
+            var jobs = new JobSnapshot(
+                    id(number),
+                    snapshot.name(),
+                    snapshot.complete(),
+                    snapshot.quorum(),
+                    JobEntries.of(records.snapshot()),
+                    members,
+                    Instant.MIN);
+            schedules.decide(jobs, clock(), wall()).forEach(this::execute);
             long deadline = Math.min(leaderships.deadlineNanos(), schedules.deadlineNanos());
             immediateDecisions = deadline <= clock() ? immediateDecisions + 1 : 0;
             require(immediateDecisions < MAX_IMMEDIATE_DECISIONS, "the rules decide again and again without a change");
@@ -377,9 +396,13 @@ final class LeaseSimulation {
             });
         }
 
-        private void execute(Decision decision) {
-            if (decision instanceof Decision.Begin begin) {
-                require(startedRuns.add(begin.due()), "the run due at " + begin.due() + " is started twice");
+        private void execute(JobDecision decision) {
+            if (decision instanceof JobDecision.Begin begin) {
+                startedRuns.add(begin.due());
+                require(
+                        begin.attempt() >= nextAttempts.getOrDefault(begin.due(), 1),
+                        "the run due at " + begin.due() + " is started twice");
+                nextAttempts.put(begin.due(), options().isRerunIfLost() ? begin.attempt() + 1 : Integer.MAX_VALUE);
                 require(
                         processes.stream().noneMatch(Process::runsJob),
                         "the run due at " + begin.due() + " overlaps with another");
@@ -388,9 +411,20 @@ final class LeaseSimulation {
                 runToken = begin.token();
                 boolean isLong = now < FAULT_PERIOD - 8 * SECOND && random.nextInt(3) == 0;
                 endRunAfter(random.nextLong(isLong ? 12_000 : 800) * MILLI);
-            } else if (decision instanceof Decision.Interrupt) {
+            } else if (decision instanceof JobDecision.Interrupt) {
                 endRunAfter(random.nextLong(250) * MILLI);
-            } else if (decision instanceof Decision.Lead lead) {
+            } else if (decision instanceof JobDecision.Write write) {
+                send(
+                        JobCommands.of(write),
+                        JobDecision.WRITE_TIMEOUT,
+                        outcome -> schedules.written(write.number(), outcome));
+            } else {
+                require(decision instanceof JobDecision.Announce, decision.toString());
+            }
+        }
+
+        private void execute(Decision decision) {
+            if (decision instanceof Decision.Lead lead) {
                 held.put(lead.name(), new Held(lead.token(), lead.untilNanos()));
                 checkLeaders();
             } else if (decision instanceof Decision.Stop stop) {
@@ -405,7 +439,11 @@ final class LeaseSimulation {
                     decide();
                 });
             } else {
-                send((Decision.Write) decision);
+                var write = (Decision.Write) decision;
+                send(
+                        LeadershipCommands.command(write),
+                        write.timeout(),
+                        outcome -> leaderships.written(write.number(), outcome, clock()));
             }
         }
 
@@ -419,22 +457,20 @@ final class LeaseSimulation {
             schedule(delay, () -> {
                 if (runToken == token) {
                     runToken = 0;
-                    schedules.ended("tick", RunState.DONE, Optional.empty(), wall());
+                    schedules.ended("tick", Optional.empty(), wall());
                     decide();
                 }
             });
         }
 
-        private void send(Decision.Write write) {
-            long timeout = now + write.timeout().toNanos();
-            deliver(write, LeadershipCommands.command(write), timeout, incarnation);
-            schedule(
-                    write.timeout().toNanos(),
-                    () -> complete(write, new Outcome.Unknown(CommandId.madeAt(0), "no answer")));
+        private void send(Command command, Duration limit, Consumer<Outcome> then) {
+            long timeout = now + limit.toNanos();
+            deliver(then, command, timeout, incarnation);
+            schedule(limit.toNanos(), () -> complete(then, new Outcome.Unknown(CommandId.madeAt(0), "no answer")));
         }
 
         /** Delivers a write. One that was already sent arrives even if its sender is killed; retries and responses need the sender. */
-        private void deliver(Decision.Write write, Command command, long timeout, long sender) {
+        private void deliver(Consumer<Outcome> then, Command command, long timeout, long sender) {
             after(networkDelay(), () -> {
                 boolean isSenderAlive = incarnation == sender;
                 if (now > timeout + SECOND) {
@@ -446,32 +482,28 @@ final class LeaseSimulation {
                         boolean late = random.nextInt(100) == 0;
                         schedule(
                                 late ? random.nextLong(6 * SECOND) : networkDelay(),
-                                () -> receiveResponse(write, outcome));
+                                () -> receiveResponse(then, outcome));
                     }
                 } else if (isSenderAlive && random.nextInt(4) == 0) { // the node knows that there is no leader
-                    complete(write, new Outcome.Unknown(CommandId.madeAt(0), "no leader"));
+                    complete(then, new Outcome.Unknown(CommandId.madeAt(0), "no leader"));
                 } else if (isSenderAlive) {
                     schedule(
                             Math.max(disconnectedUntil, leaderAvailableFrom) - now,
-                            () -> deliver(write, command, timeout, sender));
+                            () -> deliver(then, command, timeout, sender));
                 }
             });
         }
 
-        private void receiveResponse(Decision.Write write, Outcome outcome) {
+        private void receiveResponse(Consumer<Outcome> then, Outcome outcome) {
             if (isDisconnected()) {
-                schedule(disconnectedUntil - now + networkDelay(), () -> receiveResponse(write, outcome));
+                schedule(disconnectedUntil - now + networkDelay(), () -> receiveResponse(then, outcome));
             } else {
-                complete(write, outcome);
+                complete(then, outcome);
             }
         }
 
-        private void complete(Decision.Write write, Outcome outcome) {
-            if (write instanceof Decision.JobWrite) {
-                schedules.written(write.number(), outcome);
-            } else {
-                leaderships.written(write.number(), outcome, clock());
-            }
+        private void complete(Consumer<Outcome> then, Outcome outcome) {
+            then.accept(outcome);
             decide();
         }
 

@@ -41,7 +41,7 @@ class LeaseSimulationTest {
     static List<PlantedBug> bugs() {
         return List.of(
                 PlantedBug.named("a holder that counts its lease from the response")
-                        .seenAt(295)
+                        .seenAt(309)
                         .in(
                                 "failover/rules/LeadershipRules",
                                 "renewed(renew, done.nanos(), outcome);",
@@ -60,7 +60,7 @@ class LeaseSimulationTest {
                                 "due.forEach(leadership -> leadership.lastAttemptNanos = nowNanos);",
                                 "due.forEach(leadership -> { leadership.lastAttemptNanos = nowNanos; leadership.renewed(nowNanos, timing.tenure().toNanos()); });"),
                 PlantedBug.named("a lease of an earlier claim that is used without a renewal")
-                        .seenAt(578)
+                        .seenAt(620)
                         .in("failover/rules/LeadershipRules", "leadership.isConfirmed = false;", ""),
                 PlantedBug.named("an offline node that is considered to have ended")
                         .in(
@@ -68,7 +68,7 @@ class LeaseSimulationTest {
                                 ".filter(held -> ended.contains(held.holder().exitProofDigest()))",
                                 ".filter(held -> !snapshot.nodes().get(held.holder().node()).online())"),
                 PlantedBug.named("a run that continues without renewals")
-                        .in("failover/rules/LocalRun", "(isLost || !lease.isCertainAt(nowNanos))", "isLost"),
+                        .in("failover/schedule/LocalRun", "isLost || !lease.isCertainAt(nowNanos)", "isLost"),
                 PlantedBug.named("a claim that overwrites the current holder")
                         .seenAt(104)
                         .in(

@@ -114,8 +114,6 @@ final class SimServer implements LocalNode {
                 host.name,
                 true,
                 LeadershipStates.of(records.snapshot()).leaderships(),
-                new TreeMap<>(),
-                Set.of(),
                 nodes,
                 status.quorum());
         for (Decision decision : leaderships.decide(snapshot, cluster.now, cluster.wall())) {

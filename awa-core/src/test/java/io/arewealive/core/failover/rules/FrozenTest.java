@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,8 +77,6 @@ class FrozenTest {
                 "db-1",
                 true,
                 new TreeMap<>(Map.of("db", state)),
-                new TreeMap<>(),
-                Set.of(),
                 Map.of(SELF, new ObservedNode("db-1", true, false, false)),
                 quorum);
         return leaderships.decide(snapshot, time.toNanos(), Instant.EPOCH).stream()

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -86,8 +85,6 @@ class LeadershipRulesTest {
                         "db-1",
                         true,
                         new TreeMap<>(Map.of("report", state)),
-                        new TreeMap<>(),
-                        Set.of(),
                         Map.of(
                                 SELF,
                                 new ClusterSnapshot.ObservedNode("db-1", true, true, false),
@@ -128,8 +125,7 @@ class LeadershipRulesTest {
     private List<Decision> decide(boolean quorum) {
         var self = new ClusterSnapshot.ObservedNode("db-1", true, true, false);
         return leaderships.decide(
-                new ClusterSnapshot(
-                        SELF, "db-1", true, new TreeMap<>(), new TreeMap<>(), Set.of(), Map.of(SELF, self), quorum),
+                new ClusterSnapshot(SELF, "db-1", true, new TreeMap<>(), Map.of(SELF, self), quorum),
                 nowNanos,
                 Instant.EPOCH);
     }

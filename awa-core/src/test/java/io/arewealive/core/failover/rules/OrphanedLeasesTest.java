@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -141,14 +140,13 @@ class OrphanedLeasesTest {
             nodes.put(each, new ObservedNode("n", !each.equals(OTHER), false, false));
         }
         LeadershipState state = new LeadershipState(Optional.of(held), all, Optional.empty(), Optional.empty());
-        return new ClusterSnapshot(
-                SELF, "db-1", true, new TreeMap<>(Map.of(name, state)), new TreeMap<>(), Set.of(), nodes, true);
+        return new ClusterSnapshot(SELF, "db-1", true, new TreeMap<>(Map.of(name, state)), nodes, true);
     }
 
     private static ClusterSnapshot snapshotOf(Map<String, HeldLease> held) {
         SortedMap<String, LeadershipState> states = new TreeMap<>();
         held.forEach((name, lease) -> states.put(
                 name, new LeadershipState(Optional.of(lease), List.of(), Optional.empty(), Optional.empty())));
-        return new ClusterSnapshot(SELF, "db-1", true, states, new TreeMap<>(), Set.of(), Map.of(), true);
+        return new ClusterSnapshot(SELF, "db-1", true, states, Map.of(), true);
     }
 }

@@ -1,0 +1,13 @@
+package io.arewealive.failover;
+
+/** What an operator can do with a job. */
+public enum JobOperation {
+    /** See {@link Jobs#runNow}. */
+    RUN_NOW,
+    /** See {@link Jobs#pause}. */
+    PAUSE,
+    /** See {@link Jobs#resume}. */
+    RESUME,
+    /** See {@link Jobs#forget}. */
+    FORGET
+}

@@ -1,0 +1,114 @@
+package io.arewealive.internal;
+
+import java.time.LocalDate;
+import java.util.BitSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The dates that match the day and the weekday of a cron expression. */
+final class CronDays {
+    private static final Pattern BEFORE_LAST_DAY = Pattern.compile("\\d*L(?:-(\\d{1,2}))?");
+    private static final Pattern NEAREST_WEEKDAY = Pattern.compile("(L|\\d+)W");
+    private static final Pattern WEEKDAY_IN_MONTH = Pattern.compile("(\\w+)(?:L|#0*(\\d))");
+    private static final String SUNDAY = "^(?:SUN|0*7)";
+
+    private CronDays() {}
+
+    /** In a crontab either field is sufficient, unless one of them begins with an asterisk. */
+    static Predicate<LocalDate> ofCrontab(String day, String weekday) {
+        Predicate<LocalDate> weekdays = anyOf(weekday, CronDays::weekdaysFromSunday);
+        return day.startsWith("*") || weekday.startsWith("*")
+                ? days(day).and(weekdays)
+                : days(day).or(weekdays);
+    }
+
+    /** In Spring both fields must match, and days can be relative. */
+    static Predicate<LocalDate> ofSpring(String day, String weekday) {
+        return anyOf(day.equals("?") ? "*" : day, CronDays::springDay)
+                .and(anyOf(weekday.equals("?") ? "*" : weekday, CronDays::springWeekday));
+    }
+
+    /** Returns whether earlier versions, which counted weekdays from Sunday and ignored relative days in lists, chose other days than Spring. */
+    static boolean haveChanged(String day, String weekday) {
+        Predicate<LocalDate> before =
+                anyOf(weekday, part -> part.matches(".*[L#?].*") ? springWeekday(part) : weekdaysFromSunday(part));
+        Predicate<LocalDate> now = anyOf(weekday, CronDays::springWeekday);
+        return (day.contains(",") && day.matches(".*[LW].*"))
+                || CronField.DAY.wrapsAround(day)
+                || LocalDate.EPOCH
+                        .datesUntil(LocalDate.EPOCH.plusMonths(1))
+                        .anyMatch(date -> before.test(date) != now.test(date));
+    }
+
+    private static Predicate<LocalDate> anyOf(String list, Function<String, Predicate<LocalDate>> parser) {
+        return Stream.of(list.split(",", -1))
+                .distinct()
+                .map(parser)
+                .reduce(Predicate::or)
+                .orElseThrow();
+    }
+
+    private static Predicate<LocalDate> springDay(String part) {
+        Matcher last = BEFORE_LAST_DAY.matcher(part);
+        if (last.matches()) {
+            int offset = last.group(1) == null ? 0 : Integer.parseInt(last.group(1));
+            return date -> date.getDayOfMonth() == date.lengthOfMonth() - offset;
+        }
+        Matcher nearest = NEAREST_WEEKDAY.matcher(part);
+        if (!nearest.matches()) {
+            return days(part);
+        }
+        if (nearest.group(1).equals("L")) {
+            return date -> date.equals(nearestWeekday(date.withDayOfMonth(date.lengthOfMonth())));
+        }
+        int day = CronField.DAY.value(nearest.group(1));
+        return date -> day <= date.lengthOfMonth() && date.equals(nearestWeekday(date.withDayOfMonth(day)));
+    }
+
+    /** Returns the nearest day from Monday to Friday within the same month. */
+    private static LocalDate nearestWeekday(LocalDate date) {
+        return switch (date.getDayOfWeek()) {
+            case SATURDAY -> date.plusDays(date.getDayOfMonth() == 1 ? 2 : -1);
+            case SUNDAY -> date.plusDays(date.getDayOfMonth() == date.lengthOfMonth() ? -2 : 1);
+            default -> date;
+        };
+    }
+
+    /** Spring's week begins on Monday, but Sunday can begin a range. The first two cases are not Spring's; earlier versions accepted them. */
+    private static Predicate<LocalDate> springWeekday(String part) {
+        if (part.equals("?")) {
+            return date -> false;
+        }
+        if (part.matches("L(-\\w+)?")) {
+            return weekdays("SUN");
+        }
+        Matcher inMonth = WEEKDAY_IN_MONTH.matcher(part);
+        if (!inMonth.matches()) {
+            return weekdays(part.replaceFirst("^\\*/", "MON/").replaceFirst(SUNDAY + "-", "0-"));
+        }
+        Predicate<LocalDate> weekday = weekdays(inMonth.group(1));
+        if (inMonth.group(2) == null) {
+            return weekday.and(date -> date.getDayOfMonth() + 7 > date.lengthOfMonth());
+        }
+        int week = Integer.parseInt(inMonth.group(2));
+        return weekday.and(date -> (date.getDayOfMonth() + 6) / 7 == week);
+    }
+
+    private static Predicate<LocalDate> days(String list) {
+        BitSet days = CronField.DAY.parse(list);
+        return date -> days.get(date.getDayOfMonth());
+    }
+
+    private static Predicate<LocalDate> weekdaysFromSunday(String part) {
+        return weekdays(part.replaceFirst(SUNDAY + "/", "0/"));
+    }
+
+    private static Predicate<LocalDate> weekdays(String part) {
+        BitSet days = CronField.WEEKDAY.parse(part);
+        return date -> days.get(date.getDayOfWeek().getValue())
+                || days.get(date.getDayOfWeek().getValue() % 7);
+    }
+}

@@ -1,0 +1,40 @@
+package io.arewealive.internal;
+
+import io.arewealive.failover.RunStatus;
+import io.arewealive.failover.ScheduleStatus.RunState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The last runs of a job.
+ *
+ * @param runs newest first
+ * @param lastSuccess when the last successful run ended, even if it is no longer among them
+ */
+public record RunHistory(List<RunStatus> runs, Optional<Instant> lastSuccess) {
+    /** The history of a job that has never run. */
+    public static final RunHistory EMPTY = new RunHistory(List.of(), Optional.empty());
+
+    /** The number of runs that are kept. */
+    public static final int MAX_RUNS = 10;
+
+    /** Copies the list. */
+    public RunHistory {
+        runs = List.copyOf(runs);
+    }
+
+    /** Returns a copy with a newer run. */
+    public RunHistory with(RunStatus run) {
+        Optional<Instant> success = run.outcome() == RunState.DONE
+                ? Optional.of(run.began().plusMillis(run.durationMillis().orElse(0)))
+                : lastSuccess;
+        return new RunHistory(Stream.concat(Stream.of(run), runs.stream()).toList(), success).limitedTo(MAX_RUNS);
+    }
+
+    /** Returns a copy with at most this number of runs. */
+    public RunHistory limitedTo(int count) {
+        return new RunHistory(runs.stream().limit(count).toList(), lastSuccess);
+    }
+}

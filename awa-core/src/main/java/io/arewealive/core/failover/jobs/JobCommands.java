@@ -1,0 +1,68 @@
+package io.arewealive.core.failover.jobs;
+
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.schedule.JobEntry;
+import io.arewealive.core.failover.schedule.JobEvents;
+import io.arewealive.core.failover.schedule.RunLease;
+import io.arewealive.core.failover.schedule.ScheduledRun;
+import io.arewealive.core.failover.schedule.StoredJob;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
+import java.util.List;
+import java.util.Optional;
+
+/** Converts the writes of the rules into commands. Each is a single log entry, including the event that reports it. */
+public final class JobCommands {
+    private JobCommands() {}
+
+    /** Returns the command for a write. */
+    public static Command of(JobDecision.Write write) {
+        if (write instanceof JobDecision.ClaimRun claim) {
+            return new Command.Write(claim(claim));
+        } else if (write instanceof JobDecision.EndRun end) {
+            JobEvents.End ended = JobEvents.ofEnd(end.entry(), end.run());
+            KvWrite outcome = JobRecords.RUNS.writeAt(
+                    end.entry().runRevision(), end.entry().name(), ended.run());
+            return command(
+                    end.lease() == 0 ? outcome : new KvWrite.All(List.of(outcome, new KvWrite.Revoke(end.lease()))),
+                    ended.event());
+        } else if (write instanceof JobDecision.StoreJob store) {
+            return command(new KvWrite.All(store(store.entry(), store.job())), store.event());
+        } else if (write instanceof JobDecision.RenewRun renew) {
+            return new Command.Write(new KvWrite.Renew(renew.lease()));
+        }
+        return new Command.Write(new KvWrite.Revoke(((JobDecision.ReleaseRun) write).lease()));
+    }
+
+    /** Returns the writes that replace the record of a job, if neither it nor that of its run has changed. */
+    static List<KvWrite> store(JobEntry entry, StoredJob job) {
+        return List.of(
+                new KvWrite.RequireRevision(JobRecords.RUNS.key(entry.name()), entry.runRevision()),
+                JobRecords.JOBS.writeAt(entry.jobRevision(), entry.name(), job));
+    }
+
+    /** The condition on the record of the job lets no run be claimed after a pause. */
+    private static KvWrite claim(JobDecision.ClaimRun claim) {
+        JobEntry entry = claim.entry();
+        ScheduledRun run = claim.run();
+        KvValue holder = JobRecords.RUN_LEASES.write(
+                new RunLease.Holder(run.node(), run.start(), run.due(), claim.exitProofDigest()));
+        KvWrite job = entry.job()
+                .filter(stored -> !stored.after(run).equals(stored))
+                .map(stored -> JobRecords.JOBS.writeAt(entry.jobRevision(), entry.name(), stored.after(run)))
+                .orElseGet(() -> new KvWrite.RequireRevision(JobRecords.JOBS.key(entry.name()), entry.jobRevision()));
+        // Readers may see the changes one by one, and a run in progress without its lease would count as lost.
+        return new KvWrite.All(List.of(
+                new KvWrite.Grant(claim.lease()),
+                new KvWrite.SetAtRevision(JobRecords.RUN_LEASES.key(entry.name()), 0, holder, KvWrite.NEW_LEASE),
+                JobRecords.RUNS.writeAt(entry.runRevision(), entry.name(), run),
+                job));
+    }
+
+    private static Command command(KvWrite write, Optional<ClusterEventDraft> event) {
+        return event.<Command>map(draft -> new Command.WriteAndPublish(write, List.of(draft)))
+                .orElseGet(() -> new Command.Write(write));
+    }
+}

@@ -1,0 +1,158 @@
+package io.arewealive.core.failover.jobs;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.rules.LeaseTiming;
+import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.schedule.JobSnapshot;
+import io.arewealive.core.failover.schedule.ScheduleRules;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobTask;
+import io.arewealive.failover.Schedule;
+import io.arewealive.internal.DueTimes;
+import io.arewealive.internal.Interruption;
+import io.arewealive.part.Registration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Executes the decisions of the {@link ScheduleRules}, which are used on one thread only. Thread-safe unless stated otherwise. */
+public final class JobController {
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+
+    private final Threads threads;
+    private final ScheduleRules rules;
+    private final Executor rulesThread;
+    private final BiConsumer<Command, Consumer<Outcome>> store;
+    private final Supplier<Instant> clusterTime;
+    private final JobThreads runs;
+    private volatile Map<String, String> conflicts = Map.of();
+
+    /**
+     * Creates a controller.
+     *
+     * @param rulesThread runs a task on the thread of the rules, and calls {@link #evaluate} afterwards
+     * @param store submits a command, and reports its outcome on any thread
+     */
+    public JobController(
+            Threads threads,
+            ScheduleRules rules,
+            Executor rulesThread,
+            BiConsumer<Command, Consumer<Outcome>> store,
+            Supplier<Instant> clusterTime) {
+        this.threads = threads;
+        this.rules = rules;
+        this.rulesThread = rulesThread;
+        this.store = store;
+        this.clusterTime = clusterTime;
+        this.runs = new JobThreads(
+                threads, (name, thrown) -> rulesThread.execute(() -> rules.ended(name, thrown, clusterTime.get())));
+    }
+
+    /** Registers a job on this node. */
+    public synchronized Registration register(String name, Schedule schedule, JobOptions options, JobTask work) {
+        DueTimes times = DueTimes.of(schedule, options);
+        if (times.hasChangedDays()) {
+            LOG.warn(
+                    "node={} job {}: \"{}\" is due on other days than in earlier builds of AWA, because six fields now follow Spring;"
+                            + " check that these days are intended (see the changelog)",
+                    threads.node(),
+                    name,
+                    times.text());
+        }
+        var task = new JobThreads.Task(work, options);
+        runs.put(name, task);
+        rulesThread.execute(() -> rules.enter(name, times, schedule.makesUp(), options, clusterTime.get()));
+        return () -> unregister(name, task, options);
+    }
+
+    private synchronized void unregister(String name, JobThreads.Task task, JobOptions options) {
+        if (runs.remove(name, task)) {
+            rulesThread.execute(() -> rules.withdraw(name, threads.nowNanos()));
+            if (ScheduleRules.timeAfterRemoval(options).isEmpty()) {
+                runs.interrupt(name);
+            }
+        }
+    }
+
+    /** Returns whether this node has any job. */
+    public boolean hasJobs() {
+        return runs.hasTasks();
+    }
+
+    /** Returns the jobs for which nodes have different schedules, by name, with a description. */
+    public Map<String, String> conflicts() {
+        return conflicts;
+    }
+
+    /** Evaluates the rules. Called on their thread. */
+    public void evaluate(RecordSnapshot records, NodeSnapshot node, LeaseTiming timing) {
+        JobSnapshot snapshot = JobEntries.snapshot(
+                records, node.status(), node.joined() && node.status().quorum());
+        rules.setTiming(timing);
+        rules.leasesLost(node.keys().freshness()::isLeaseLost);
+        for (JobDecision decision : rules.decide(snapshot, threads.nowNanos(), clusterTime.get())) {
+            threads.reportingFailures("a step of a job", () -> execute(decision))
+                    .run();
+        }
+        conflicts = rules.conflicts(snapshot);
+    }
+
+    private void execute(JobDecision decision) {
+        if (decision instanceof JobDecision.Write write) {
+            store.accept(
+                    JobCommands.of(write),
+                    outcome -> rulesThread.execute(() -> rules.written(write.number(), outcome)));
+        } else if (decision instanceof JobDecision.Begin begin) {
+            if (!runs.begin(begin.name(), begin)) {
+                rulesThread.execute(() -> rules.declined(begin.name(), clusterTime.get()));
+            }
+        } else if (decision instanceof JobDecision.Interrupt interrupt) {
+            runs.interrupt(interrupt.name());
+            LOG.warn(
+                    "node={} the run of {}: {}",
+                    threads.node(),
+                    interrupt.name(),
+                    Interruption.failure(Optional.of(interrupt.cause()), Optional.empty())
+                            .orElseThrow());
+        } else if (decision instanceof JobDecision.Announce job) {
+            String next = job.next()
+                    .map(time -> time.isAfter(clusterTime.get())
+                            ? "runs next at " + time
+                            : "has been due since " + time + ", and runs as soon as possible")
+                    .orElse("is paused");
+            LOG.info("node={} job {} ({}) {}", threads.node(), job.name(), job.schedule(), next);
+        } else if (decision instanceof JobDecision.BrokenJob broken) {
+            threads.failed("the search for the next due time of the job " + broken.name(), broken.cause());
+        }
+    }
+
+    /** Begins no further run, and waits for those in progress, each up to its stop timeout. */
+    public void finish() {
+        withdrawAll();
+        try {
+            runs.awaitRuns();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Begins no further run, and interrupts those in progress. */
+    public void abort() {
+        withdrawAll();
+        runs.interruptAll();
+    }
+
+    private synchronized void withdrawAll() {
+        runs.removeAll();
+        rulesThread.execute(() -> rules.withdrawAll(threads.nowNanos()));
+    }
+}

@@ -1,0 +1,77 @@
+package io.arewealive.core.failover.jobs;
+
+import io.arewealive.core.failover.schedule.JobEntry;
+import io.arewealive.core.failover.schedule.JobEvents;
+import io.arewealive.core.failover.schedule.JobSnapshot;
+import io.arewealive.core.failover.schedule.ScheduledRun;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordType;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.failover.JobOperation;
+import io.arewealive.internal.NextRun;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.status.ClusterStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Computes the changes of records for the requests of operators. */
+public record JobOperations(JobSnapshot snapshot, Instant now) {
+    /** Returns the operations on these records. */
+    public static JobOperations of(RecordSnapshot records, ClusterStatus status, Instant now) {
+        return new JobOperations(JobEntries.snapshot(records, status, status.quorum()), now);
+    }
+
+    /**
+     * Returns the change for an operation.
+     *
+     * @throws RejectedException if it is not possible
+     */
+    public Change change(JobOperation operation, String name, String author) {
+        JobEntry entry = snapshot.entries().get(name);
+        if (entry == null) {
+            throw new RejectedException("there is no job \"" + name + "\"; list all with awa schedule list");
+        }
+        List<String> earlier = snapshot.earlierVersions();
+        if (!earlier.isEmpty() && operation != JobOperation.RESUME) {
+            throw new RejectedException("the version of AWA on " + String.join(", ", earlier)
+                    + " is too old for operations on jobs; upgrade all nodes");
+        }
+        if (!entry.isReadable() && operation != JobOperation.FORGET) {
+            throw new RejectedException("a record of the job " + name + " cannot be read; awa status has the remedy");
+        }
+        List<KvWrite> writes = switch (operation) {
+            case RUN_NOW -> request(entry);
+            case PAUSE -> JobCommands.store(entry, entry.jobOrDefault().withPause(true));
+            case RESUME -> JobCommands.store(entry, entry.jobOrDefault().withPause(false));
+            case FORGET -> forget(entry);
+        };
+        return new Change(writes, List.of(JobEvents.ofOperation(name, operation, author)));
+    }
+
+    private List<KvWrite> request(JobEntry entry) {
+        if (snapshot.nodesOf(entry).isEmpty()) {
+            throw new RejectedException("no instance has the job " + entry.name() + "; start one that has it");
+        }
+        Optional<Instant> done = Stream.concat(
+                        entry.run().map(ScheduledRun::due).stream(), Stream.of(snapshot.skippedUntil()))
+                .max(Instant::compareTo);
+        return JobCommands.store(entry, entry.jobOrDefault().withRequest(Optional.of(NextRun.requestedDue(done, now))));
+    }
+
+    private List<KvWrite> forget(JobEntry entry) {
+        if (entry.lease().isPresent() || entry.jobOrDefault().nodes().stream().anyMatch(snapshot::isOnline)) {
+            throw new RejectedException("an instance still has or runs the job " + entry.name()
+                    + "; remove it from the application first, or pause it");
+        }
+        return List.of(
+                delete(JobRecords.JOBS, entry.name(), entry.jobRevision()),
+                delete(JobRecords.RUNS, entry.name(), entry.runRevision()));
+    }
+
+    private static KvWrite delete(RecordType<?> type, String name, long revision) {
+        return revision == 0 ? new KvWrite.RequireRevision(type.key(name), 0) : type.deleteAt(revision, name);
+    }
+}

@@ -1,0 +1,89 @@
+package io.arewealive.core.failover.jobs;
+
+import io.arewealive.core.failover.schedule.JobEvents;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordType;
+import io.arewealive.core.records.StoredRecord;
+import io.arewealive.failover.JobStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The problems of scheduled jobs, with their remedies. */
+public final class JobProblems {
+    private JobProblems() {}
+
+    /**
+     * Returns all problems.
+     *
+     * @param conflicts the jobs for which nodes have different schedules, with a description
+     */
+    public static List<Problem> of(List<JobStatus> jobs, RecordSnapshot records, Map<String, String> conflicts) {
+        List<Problem> problems = new ArrayList<>();
+        jobs.forEach(job -> of(job).ifPresent(problems::add));
+        addUnusable(problems, records, JobRecords.JOBS, StoredRecord::problem);
+        addUnusable(problems, records, JobRecords.RUNS, StoredRecord::problem);
+        addUnusable(problems, records, JobRecords.RUN_LEASES, StoredRecord::problemOfLeased);
+        conflicts.forEach(
+                (job, schedules) -> problems.add(
+                        new Problem(
+                                Severity.WARNING,
+                                JobEvents.subject(job),
+                                "nodes have different schedules for it, and it runs at the times of each: " + schedules,
+                                "use the same schedule on all nodes; during an update this is resolved when the last old instance has ended")));
+        return problems;
+    }
+
+    private static Optional<Problem> of(JobStatus job) {
+        String text = job.problem().orElse("");
+        return switch (job.state()) {
+            case FAILED, LOST ->
+                problem(
+                        job,
+                        text,
+                        "see the log of its instance; wait for the next run, or start one with awa schedule run "
+                                + job.name());
+            case RETRYING -> problem(job, text, "see the log of its instance");
+            case OVERDUE -> problem(job, text, "start " + String.join(" or ", job.nodes()) + ", or see the log there");
+            case HANGING ->
+                problem(
+                        job,
+                        text,
+                        "take a thread dump there, and restart that instance; if runs may take so long, give the job a longer time limit");
+            case PAUSED -> problem(job, "it is paused", "to continue: awa schedule resume " + job.name());
+            case UNREGISTERED ->
+                problem(
+                        job,
+                        "no instance has this job",
+                        "if it was removed for good: awa schedule forget " + job.name());
+            case WAITING, RUNNING, UNKNOWN -> Optional.empty();
+        };
+    }
+
+    private static Optional<Problem> problem(JobStatus job, String message, String remedy) {
+        return Optional.of(new Problem(
+                job.state().isHealthy() ? Severity.INFO : Severity.WARNING,
+                JobEvents.subject(job.name()),
+                message,
+                remedy));
+    }
+
+    private static void addUnusable(
+            List<Problem> problems,
+            RecordSnapshot records,
+            RecordType<?> type,
+            Function<StoredRecord<?>, Optional<String>> check) {
+        records.all(type)
+                .forEach((job, stored) -> check.apply(stored)
+                        .ifPresent(why -> problems.add(new Problem(
+                                Severity.WARNING,
+                                JobEvents.subject(job),
+                                "no run starts: " + why,
+                                "delete the record, and a new one is created: awa kv unset --force "
+                                        + type.key(job)))));
+    }
+}

@@ -1,0 +1,55 @@
+package io.arewealive.core.failover.jobs;
+
+import io.arewealive.core.failover.schedule.JobEntry;
+import io.arewealive.core.failover.schedule.JobHealth;
+import io.arewealive.core.failover.schedule.JobSnapshot;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.failover.JobStatus;
+import io.arewealive.failover.RunStatus;
+import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Section;
+import io.arewealive.status.Sections;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The part of the status that describes jobs: their states, the last run of each, and its last runs. */
+public record JobSection(List<JobStatus> jobs, List<ScheduleStatus> lastRuns, List<RunStatus> runs) {
+    /** The section without any job. */
+    public static final JobSection EMPTY = new JobSection(List.of(), List.of(), List.of());
+
+    /** Reads the section at this time of the cluster. */
+    public static JobSection of(RecordSnapshot records, ClusterStatus status, Instant now) {
+        return JobRecords.existIn(records) ? of(JobEntries.snapshot(records, status, status.quorum()), now) : EMPTY;
+    }
+
+    static JobSection of(JobSnapshot snapshot, Instant now) {
+        List<JobStatus> jobs = new ArrayList<>();
+        List<ScheduleStatus> lastRuns = new ArrayList<>();
+        List<RunStatus> runs = new ArrayList<>();
+        for (JobEntry entry : snapshot.entries().values()) {
+            JobStatus job = new JobHealth(snapshot, entry, now).status();
+            jobs.add(job);
+            snapshot.observedRun(entry).ifPresent(run -> {
+                lastRuns.add(new ScheduleStatus(
+                        job.name(),
+                        run.schedule(),
+                        run.due(),
+                        run.name(),
+                        run.state(),
+                        run.began(),
+                        run.ended(),
+                        run.message(),
+                        job.next()));
+                runs.addAll(run.history(job.name()).runs());
+            });
+        }
+        return new JobSection(jobs, lastRuns, runs);
+    }
+
+    /** Returns these sections with those of jobs. */
+    public Sections addTo(Sections others) {
+        return others.with(Section.JOBS, jobs).with(Section.SCHEDULES, lastRuns).with(Section.RUNS, runs);
+    }
+}

@@ -1,0 +1,87 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordType;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The place of one caller among those that wait for a lock: a record with a lease, in the order of revisions. It only provides fairness; the
+ * key of the lock provides the exclusion. Used by the waiting thread.
+ */
+final class LockQueue implements AutoCloseable {
+    /** The node of a waiting caller, by {@code LOCK/TICKET}. */
+    static final RecordType<NodeId> WAITERS =
+            RecordType.in("lock-waiter/", (node, fields) -> fields.put("node", node), fields -> fields.node("node"));
+
+    private static final Duration LEASE = Duration.ofSeconds(6);
+    private static final Duration RENEWAL = Duration.ofSeconds(2);
+
+    private final ControllerContext context;
+    private final String lock;
+    private final String ticket;
+    private Optional<Outcome.Done> place = Optional.empty();
+    private long renewalNanos;
+
+    LockQueue(ControllerContext context, String lock) {
+        this.context = context;
+        this.lock = lock;
+        this.ticket = lock + "/" + UUID.randomUUID();
+        this.renewalNanos = context.nanos().getAsLong();
+    }
+
+    /** Takes a place, or renews it when that is due. A caller whose place has expired goes to the end. */
+    void keepPlace() {
+        ClusterStatus status = context.snapshot().get().status();
+        if (context.nanos().getAsLong() - renewalNanos < 0 || !status.quorum()) {
+            return;
+        }
+        renewalNanos = context.nanos().getAsLong() + RENEWAL.toNanos();
+        if (place.isEmpty() || write(new KvWrite.Renew(place.get().lease())).isRefused(Refusal.LEASE_GONE)) {
+            var entry = new KvWrite.Set(WAITERS.key(ticket), WAITERS.write(status.viewerId()), KvWrite.NEW_LEASE);
+            Outcome outcome = write(new KvWrite.All(List.of(new KvWrite.Grant(LEASE), entry)));
+            place = outcome instanceof Outcome.Done done ? Optional.of(done) : Optional.empty();
+        }
+    }
+
+    /** Returns whether no caller on an online node has waited longer. */
+    boolean isFirst() {
+        RecordSnapshot records = context.records().snapshot();
+        long own = records.revision(WAITERS, ticket);
+        return records.all(WAITERS).subMap(lock + "/", lock + "/~").values().stream()
+                .filter(waiter -> (own == 0 || waiter.revision() < own) && waiter.lease() != 0)
+                .flatMap(waiter -> waiter.record().stream())
+                .noneMatch(this::isOnline);
+    }
+
+    private boolean isOnline(NodeId id) {
+        return context.snapshot().get().status().nodes().stream()
+                .anyMatch(node -> node.id().equals(id) && node.state() == NodeState.ONLINE);
+    }
+
+    private Outcome write(KvWrite write) {
+        var reply = new CompletableFuture<Outcome>();
+        context.store().submit(new Command.Write(write), RENEWAL, reply::complete);
+        return reply.join();
+    }
+
+    @Override
+    public void close() {
+        // A write with an unknown outcome may have taken a place, too.
+        long lease = place.map(Outcome.Done::lease)
+                .orElseGet(() -> context.records().snapshot().lease(WAITERS, ticket));
+        if (lease != 0) {
+            context.store().submit(new Command.Write(new KvWrite.Revoke(lease)), LEASE, outcome -> {});
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package io.arewealive.core.failover.schedule;
+
+import io.arewealive.internal.DueTimes;
+import java.util.OptionalLong;
+
+/**
+ * What any node needs to know to tell whether a job is on time.
+ *
+ * @param schedule the text of its {@link DueTimes}
+ * @param makesUp whether missed due times are made up
+ */
+public record JobDefinition(String schedule, boolean makesUp, OptionalLong timeLimitMillis) {}

@@ -1,0 +1,84 @@
+package io.arewealive.core.failover.schedule;
+
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.failover.JobState;
+import io.arewealive.failover.JobStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Raises the alerts that no end of a run reports: for runs that are overdue, hang, or were skipped by a recovery. Every node watches all
+ * jobs; the record of the job lets only one of them publish each event.
+ */
+final class JobWatch {
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** After a pause or a restart, a run is overdue for a moment. */
+    private static final long HOLD_NANOS = Duration.ofSeconds(3).toNanos();
+
+    /** Since when each alert has been seen and not published. */
+    private Map<String, Long> pendingSinceNanos = Map.of();
+
+    private OptionalLong lastNanos = OptionalLong.empty();
+
+    List<JobDecision> decide(JobSnapshot snapshot, long nowNanos, Instant wall) {
+        if (lastNanos.isPresent() && nowNanos - lastNanos.getAsLong() < INTERVAL_NANOS) {
+            return List.of();
+        }
+        lastNanos = OptionalLong.of(nowNanos);
+        Map<String, Long> pending = new HashMap<>();
+        List<JobDecision> writes = new ArrayList<>();
+        for (JobEntry entry : snapshot.entries().values()) {
+            if (!snapshot.quorum() || !snapshot.complete() || entry.job().isEmpty()) {
+                continue;
+            }
+            var health = new JobHealth(snapshot, entry, wall);
+            JobStatus status = health.status();
+            String alert = alert(health, status);
+            if (!alert.equals(entry.job().get().alert())) {
+                String key = entry.name() + " " + entry.jobRevision() + " " + alert;
+                long since = pendingSinceNanos.getOrDefault(key, nowNanos);
+                pending.put(key, since);
+                if (nowNanos - since >= HOLD_NANOS) {
+                    writes.add(new JobDecision.StoreJob(
+                            0, entry, entry.job().get().withAlert(alert), event(status, alert)));
+                }
+            }
+        }
+        pendingSinceNanos = pending;
+        return writes;
+    }
+
+    /** An alert lasts until the next change of the run, so that nodes with different observations do not raise and clear it in turn. */
+    private static String alert(JobHealth health, JobStatus status) {
+        String current = Long.toString(health.entry().runRevision());
+        boolean isOpen = switch (status.state()) {
+            case OVERDUE, HANGING -> true;
+            case PAUSED, UNREGISTERED -> false;
+            default ->
+                health.entry().jobOrDefault().alert().equals(current)
+                        || (status.state() == JobState.LOST
+                                && health.skippedDue().isPresent());
+        };
+        return isOpen ? current : "";
+    }
+
+    private static Optional<ClusterEventDraft> event(JobStatus job, String alert) {
+        return alert.isEmpty()
+                ? Optional.of(job.state())
+                        .filter(state -> state.isHealthy() && state != JobState.UNREGISTERED)
+                        .map(state -> JobEvents.recovered(job.name(), state))
+                : job.problem().map(text -> JobEvents.problem(job.name(), job.state(), text));
+    }
+
+    /** Without a pending alert, the regular evaluations of the rules are sufficient. */
+    long deadlineNanos() {
+        return pendingSinceNanos.isEmpty() ? Long.MAX_VALUE : lastNanos.orElseThrow() + INTERVAL_NANOS;
+    }
+}

@@ -1,0 +1,108 @@
+package io.arewealive.core.failover.schedule;
+
+import io.arewealive.core.failover.rules.RenewedLease;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.ScheduleStatus.RunState;
+import io.arewealive.internal.Attempt;
+import io.arewealive.internal.Interruption;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+
+/** A run that this process has claimed successfully, until its end is recorded. */
+final class LocalRun {
+
+    final long token;
+    final RenewedLease lease;
+
+    private final ScheduledJob job;
+    private final JobOptions options;
+    private final RunTiming timing;
+    private ScheduledRun run;
+    private OptionalLong beganNanos = OptionalLong.empty();
+    private boolean isLost;
+    private Optional<Interruption> interruption = Optional.empty();
+
+    LocalRun(ScheduledJob job, ScheduledRun run, long token, RunTiming timing, long claimedNanos) {
+        this.job = job;
+        this.options = job.definition.options();
+        this.run = run;
+        this.token = token;
+        this.timing = timing;
+        this.lease = new RenewedLease(claimedNanos, timing.tenure(), timing.renewal());
+    }
+
+    ScheduledRun run() {
+        return run;
+    }
+
+    boolean hasBegun() {
+        return beganNanos.isPresent();
+    }
+
+    boolean hasEnded() {
+        return run.state() != RunState.RUNNING;
+    }
+
+    /** Returns whether the lease was lost before the run could begin. */
+    boolean isVoid() {
+        return isLost && !hasBegun();
+    }
+
+    void lose() {
+        isLost = true;
+    }
+
+    void loseIfBegunAt(LongPredicate nanos) {
+        isLost |= beganNanos.stream().anyMatch(nanos);
+    }
+
+    /** Begins or interrupts the run. After a claim that was confirmed late, it begins only when a renewal has been confirmed. */
+    Optional<JobDecision> decide(long nowNanos) {
+        if (!hasBegun()
+                && !isLost
+                && lease.isCertainAt(nowNanos + timing.lease().toNanos() / 2)) {
+            beganNanos = OptionalLong.of(nowNanos);
+            return Optional.of(
+                    new JobDecision.Begin(job.name, run.due(), run.attempt().number(), token));
+        }
+        if (!hasBegun() || interruption.isPresent()) {
+            return Optional.empty();
+        }
+        if (isLost || !lease.isCertainAt(nowNanos)) {
+            interruption = Optional.of(Interruption.LEASE_LOST);
+        } else if (nowNanos >= limitNanos()) {
+            interruption = Optional.of(Interruption.TIME_LIMIT);
+        } else if (nowNanos >= job.stopNanos.orElse(Long.MAX_VALUE)) {
+            interruption = Optional.of(Interruption.STOPPED);
+        }
+        return interruption.map(cause -> new JobDecision.Interrupt(job.name, cause));
+    }
+
+    /** Returns when the time of the run is over. */
+    long deadlineNanos() {
+        return hasBegun() && interruption.isEmpty()
+                ? Math.min(limitNanos(), job.stopNanos.orElse(Long.MAX_VALUE))
+                : Long.MAX_VALUE;
+    }
+
+    private long limitNanos() {
+        return options.timeLimit()
+                .map(limit -> beganNanos.orElseThrow() + limit.toNanos())
+                .orElse(Long.MAX_VALUE);
+    }
+
+    void ended(Optional<String> thrown, Instant now) {
+        Attempt result = run.attempt().ended(options, interruption, thrown.isPresent(), !job.isRegistered, now);
+        run = run.endedAs(Interruption.failure(interruption, thrown), result, now);
+    }
+
+    /** Its task was never called, so another node can run this due time even if the job runs at most once. */
+    void declined(Instant now) {
+        run = run.endedAs(
+                Optional.of("the job was removed from this node before it started"),
+                run.attempt().repeatedAt(Optional.of(now)),
+                now);
+    }
+}

@@ -1,0 +1,68 @@
+package io.arewealive.core.node;
+
+import io.arewealive.StartException;
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.storage.discovery.DiscoveryTable;
+import io.arewealive.show.FailureText;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Tries the discovery table once during the start, to report errors that do not pass. A slow or unreachable database is not one of them. */
+record DatabaseCheck(Threads threads, AwaConfig config, DiscoveryTable table, boolean failFast) {
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** The SQL states of a read-only transaction, and of missing rights or unsupported SQL. */
+    private static final List<String> LASTING_ERRORS = List.of("25006", "42");
+
+    /**
+     * Returns the cluster that the table names; empty if there is none, or if that is unknown.
+     *
+     * @throws StartException if the pool is read-only, and the start is to fail fast
+     */
+    Optional<UUID> registeredCluster() {
+        var check = new FutureTask<>(this::read);
+        threads.single("awa-discovery-check-" + threads.node(), check).start();
+        try {
+            return check.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof StartException failure) {
+                throw failure;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (TimeoutException e) {
+            // The node reports that while it keeps trying. An interrupt could close the files of an embedded database.
+        }
+        return Optional.empty();
+    }
+
+    private Optional<UUID> read() throws SQLException {
+        boolean isReadOnly = table.isReadOnly();
+        try {
+            return ClusterEntry.in(table.listIfWritable()).map(ClusterEntry::clusterId);
+        } catch (SQLException e) {
+            String message = "the table awa_discovery cannot be written: " + config.masked(FailureText.of(e))
+                    + (isReadOnly
+                            ? "; the DataSource is read-only, and AWA needs one that may write to the primary"
+                            : "");
+            if (isReadOnly || LASTING_ERRORS.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
+                LOG.error("node={} {}", threads.node(), message);
+            }
+            if (isReadOnly && failFast) {
+                throw new StartException(StartException.Reason.INCOMPLETE, message, e);
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package io.arewealive.core.failover.jobs;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.keyvalue.WriteContext;
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.rules.LeaseTiming;
+import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.schedule.JobSnapshot;
+import io.arewealive.core.failover.schedule.ScheduleRules;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.failover.JobOperation;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobStatus;
+import io.arewealive.failover.Schedule;
+import io.arewealive.internal.DueTimes;
+import io.arewealive.internal.Interruption;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The rules of several nodes and the real store in virtual time. The test ends runs and expires leases. */
+final class JobCluster {
+    static final String JOB = "report";
+    static final WriteContext WRITER = new WriteContext("", 0, 1 << 20, change -> {}, lease -> {});
+
+    final KvState store = new KvState();
+    final List<JobDecision.Begin> begun = new ArrayList<>();
+    final List<ClusterEventDraft> events = new ArrayList<>();
+    final Instance a = new Instance(1, "a");
+    final Instance b = new Instance(2, "b");
+    long millis;
+    Instant skippedUntil = Instant.MIN;
+
+    final class Instance {
+        final NodeId id;
+        final String name;
+        final List<Interruption> interruptions = new ArrayList<>();
+        ScheduleRules rules;
+        NodeState state = NodeState.ONLINE;
+        boolean isConnected = true;
+
+        /** The test plays such a node itself. */
+        boolean isEarlierVersion;
+
+        private long start;
+
+        Instance(int number, String name) {
+            this.id = new NodeId(new UUID(1, number));
+            this.name = name;
+            restart();
+        }
+
+        void restart() {
+            rules = new ScheduleRules(++start, name, new LeaseTiming(Duration.ofSeconds(2)));
+            state = NodeState.ONLINE;
+        }
+
+        void register(Schedule schedule, JobOptions options) {
+            rules.enter(JOB, DueTimes.of(schedule, options), schedule.makesUp(), options, now());
+        }
+
+        void succeed() {
+            rules.ended(JOB, Optional.empty(), now());
+            run(500);
+        }
+
+        void fail() {
+            rules.ended(JOB, Optional.of("disk full"), now());
+            run(500);
+        }
+
+        JobSnapshot snapshot() {
+            return new JobSnapshot(
+                    id,
+                    name,
+                    true,
+                    isConnected,
+                    JobEntries.of(RecordSnapshot.of(store)),
+                    Map.of(a.id, a.member(), b.id, b.member()),
+                    skippedUntil);
+        }
+
+        private JobSnapshot.Member member() {
+            return new JobSnapshot.Member(name, state, isEarlierVersion);
+        }
+
+        void decide() {
+            for (JobDecision decision : rules.decide(snapshot(), nanos(), now())) {
+                if (decision instanceof JobDecision.Begin begin) {
+                    begun.add(begin);
+                } else if (decision instanceof JobDecision.Interrupt interrupt) {
+                    interruptions.add(interrupt.cause());
+                } else if (decision instanceof JobDecision.BrokenJob broken) {
+                    throw broken.cause();
+                } else if (isConnected && decision instanceof JobDecision.Write write) {
+                    rules.written(write.number(), apply(JobCommands.of(write)));
+                }
+            }
+        }
+    }
+
+    Instant now() {
+        return Instant.ofEpochMilli(millis);
+    }
+
+    long nanos() {
+        return millis * 1_000_000;
+    }
+
+    void run(long durationMillis) {
+        for (long end = millis + durationMillis; millis < end; millis += 10) {
+            Stream.of(a, b)
+                    .filter(node -> node.state == NodeState.ONLINE && !node.isEarlierVersion)
+                    .forEach(Instance::decide);
+        }
+    }
+
+    /** Jumps to this hour of 1970, and lets the nodes react. */
+    void runAt(int hour) {
+        millis = Duration.ofHours(hour).toMillis();
+        run(500);
+    }
+
+    void operate(JobOperation operation) {
+        apply(new JobOperations(b.snapshot(), now())
+                        .change(operation, JOB, "operator")
+                        .firstTransaction())
+                .orElseThrow();
+        run(500);
+    }
+
+    Outcome apply(Command command) {
+        if (command instanceof Command.WriteAndPublish publish) {
+            Outcome outcome = apply(new Command.Write(publish.write()));
+            events.addAll(outcome.isDone() ? publish.events() : List.of());
+            return outcome;
+        }
+        return store.apply(((Command.Write) command).write(), WRITER).outcome(CommandId.madeAt(0), false);
+    }
+
+    void expireLease() {
+        store.expire(b.snapshot().entries().get(JOB).lease().orElseThrow().number(), 0, WRITER);
+    }
+
+    JobSection shown() {
+        return JobSection.of(b.snapshot(), now());
+    }
+
+    JobStatus job() {
+        return shown().jobs().get(0);
+    }
+
+    /** Returns the runs that have begun, as the hour of the due time and the attempt. */
+    List<String> runs() {
+        return begun.stream()
+                .map(run -> run.due().getEpochSecond() / 3_600 + "h#" + run.attempt())
+                .toList();
+    }
+
+    /** Returns the states in alerts, and their ends. */
+    List<String> alerts() {
+        return events.stream()
+                .filter(event ->
+                        event.severity() != Severity.INFO || event.details().containsKey("over"))
+                .map(event -> event.severity() == Severity.INFO
+                        ? "over"
+                        : event.details().get("state"))
+                .toList();
+    }
+}

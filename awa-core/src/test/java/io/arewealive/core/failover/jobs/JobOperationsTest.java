@@ -1,0 +1,165 @@
+package io.arewealive.core.failover.jobs;
+
+import static io.arewealive.failover.JobOptions.DEFAULT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.schedule.JobSnapshot;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.records.StoredTexts;
+import io.arewealive.failover.JobOperation;
+import io.arewealive.failover.JobState;
+import io.arewealive.failover.Schedule;
+import io.arewealive.failover.ScheduleStatus.RunState;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What operators see of a job, and what they can do. */
+@Tag("C19")
+class JobOperationsTest {
+    private static final Schedule NIGHTLY = Schedule.cron("0 2 * * *", ZoneOffset.UTC);
+
+    private final JobCluster cluster = new JobCluster();
+    private final JobCluster.Instance a = cluster.a;
+    private final JobCluster.Instance b = cluster.b;
+
+    @BeforeEach
+    void register() {
+        a.register(NIGHTLY, DEFAULT);
+        cluster.run(500);
+    }
+
+    @Test
+    void requestedRunsWaitForTheCurrentOneAndLeaveTheScheduleAsItIs() {
+        cluster.operate(JobOperation.RUN_NOW);
+        cluster.operate(JobOperation.RUN_NOW);
+        cluster.operate(JobOperation.RUN_NOW);
+        assertEquals(1, cluster.begun.size());
+        a.succeed();
+        a.succeed();
+        cluster.runAt(2);
+
+        assertEquals(List.of("0h#1", "0h#1", "2h#1"), cluster.runs());
+    }
+
+    @Test
+    void pauseStopsClaimThatIsOnItsWayAndOutlastsRestart() {
+        JobSnapshot before = a.snapshot();
+        cluster.operate(JobOperation.PAUSE);
+        cluster.runAt(2);
+        var claim = (JobDecision.ClaimRun)
+                a.rules.decide(before, cluster.nanos(), cluster.now()).get(0);
+        assertFalse(cluster.apply(JobCommands.of(claim)).isDone());
+        a.restart();
+        a.register(NIGHTLY, DEFAULT);
+        cluster.runAt(30);
+        assertEquals(JobState.PAUSED, cluster.job().state());
+        cluster.operate(JobOperation.RESUME);
+        cluster.run(5_000);
+
+        assertEquals(List.of("26h#1"), cluster.runs());
+        assertEquals(List.of(), cluster.alerts());
+    }
+
+    @Test
+    void jobThatNoInstanceHasStopsWarningAndCanBeForgotten() {
+        cluster.runAt(2);
+        a.fail();
+        assertEquals(Severity.WARNING, problem().severity());
+        assertEquals(
+                "the run of 1970-01-01T02:00:00Z failed on a: disk full",
+                problem().message());
+        assertThrows(RejectedException.class, () -> cluster.operate(JobOperation.FORGET));
+        a.restart();
+        cluster.runAt(100);
+        assertEquals(Severity.INFO, problem().severity());
+        assertThrows(RejectedException.class, () -> cluster.operate(JobOperation.RUN_NOW));
+        cluster.operate(JobOperation.FORGET);
+
+        assertEquals(List.of(), cluster.store.withPrefix("awa/"));
+    }
+
+    @Test
+    void refusesPauseThatAnEarlierVersionWouldIgnore() {
+        a.isEarlierVersion = true;
+
+        assertThrows(RejectedException.class, () -> cluster.operate(JobOperation.PAUSE));
+    }
+
+    @Test
+    void nodeWithoutTheJobReportsOverdueRunOnceAndOnlyWithQuorum() {
+        a.state = NodeState.OFFLINE;
+        b.isConnected = false;
+        cluster.runAt(3);
+        assertEquals(JobState.UNKNOWN, cluster.job().state());
+        b.isConnected = true;
+        cluster.run(10_000);
+        assertEquals(List.of("overdue"), cluster.alerts());
+        a.state = NodeState.ONLINE;
+        cluster.run(5_000);
+
+        assertEquals(List.of("overdue", "over"), cluster.alerts());
+    }
+
+    @Test
+    void runThatHangsOverManyDueTimesIsOneAlert() {
+        a.register(Schedule.every(Duration.ofSeconds(1)), DEFAULT);
+        cluster.run(9_000);
+        assertEquals(JobState.RUNNING, cluster.job().state());
+        cluster.run(12_000);
+
+        assertEquals(List.of("hanging"), cluster.alerts());
+    }
+
+    @Test
+    void frequentFailuresAreOneAlertAndDoNotDisplaceTheLastSuccess() {
+        a.register(Schedule.every(Duration.ofSeconds(1)), DEFAULT);
+        cluster.run(700);
+        a.succeed();
+        for (int run = 0; run < 15; run++) {
+            cluster.run(500);
+            a.fail();
+        }
+
+        assertEquals(List.of("failed"), cluster.alerts());
+        assertEquals(10, cluster.shown().runs().size());
+        assertEquals(Optional.of(Instant.ofEpochMilli(1_200)), cluster.job().lastSuccess());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void outcomeIsUnknownIfNodeOfRunIsUnavailable(NodeState state) {
+        cluster.runAt(2);
+        a.state = state;
+
+        boolean isAvailable = state == NodeState.ONLINE || state == NodeState.SUSPECT;
+        assertEquals(
+                isAvailable ? RunState.RUNNING : RunState.UNKNOWN,
+                cluster.shown().lastRuns().get(0).outcome());
+    }
+
+    @Test
+    void formatOfRunsIsThatOfReleasedVersions() {
+        StoredTexts.assertUnchanged("scheduled-run", JobRecords.RUNS);
+    }
+
+    private Problem problem() {
+        return JobProblems.of(cluster.shown().jobs(), RecordSnapshot.of(cluster.store), Map.of())
+                .get(0);
+    }
+}
