@@ -73,12 +73,21 @@ groups:
         annotations:
           summary: 'No node runs the package {{ $labels.name }}.'
       - alert: AwaJobFailed
-        expr: count by (cluster, name) (awa_job_info{outcome=~"failed|unknown"} and on (cluster, viewer) awa_quorum == 1)
+        expr: >-
+          count by (cluster, name) (awa_job_info{outcome=~"failed|unknown"} and on (cluster, viewer) awa_quorum == 1)
+          unless on (cluster, name) awa_job_state_info{state=~"retrying|paused|unregistered"}
         for: 1m
         labels:
           severity: warning
         annotations:
           summary: 'The last run of the job {{ $labels.name }} failed, or its outcome is unknown.'
+      - alert: AwaJobHanging
+        expr: count by (cluster, name) (awa_job_state_info{state="hanging"})
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A run of the job {{ $labels.name }} has not ended in time.'
       - alert: AwaJobOverdue
         expr: >-
           time() - max by (cluster, name) (awa_job_next_run_timestamp_seconds) > 300

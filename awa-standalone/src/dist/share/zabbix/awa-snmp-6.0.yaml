@@ -229,6 +229,22 @@ zabbix_export:
           history: 2w
           trends: '0'
           value_type: LOG
+        - uuid: b79021f77284457b8bc04758ed096a0b
+          name: 'AWA: notification awaJobFailed'
+          type: SNMP_TRAP
+          key: 'snmptrap["(29537\.0\.11|awaJobFailed)([^0-9.]|$)"]'
+          delay: '0'
+          history: 2w
+          trends: '0'
+          value_type: LOG
+        - uuid: 712fcbc6cf5d42a9945138ad3fba2b94
+          name: 'AWA: notification awaJobRecovered'
+          type: SNMP_TRAP
+          key: 'snmptrap["(29537\.0\.12|awaJobRecovered)([^0-9.]|$)"]'
+          delay: '0'
+          history: 2w
+          trends: '0'
+          value_type: LOG
       discovery_rules:
         - uuid: 5fc66986828e40398a2a8892b7885d4c
           name: 'AWA: nodes'
@@ -392,6 +408,37 @@ zabbix_export:
               delay: 30s
               trends: '0'
               value_type: CHAR
+        - uuid: 540c6dad2ea244ebb7551344c236666b
+          name: 'AWA: jobs'
+          type: SNMP_AGENT
+          snmp_oid: 'discovery[{#NAME},{$AWA.ROOT}.1.11.1.2]'
+          key: awa.job.discovery
+          delay: 1m
+          lifetime: '0'
+          item_prototypes:
+            - uuid: cd59157bcb404aa097908c2fcd223339
+              name: 'AWA job {#NAME}: state'
+              type: SNMP_AGENT
+              snmp_oid: '{$AWA.ROOT}.1.11.1.3.{#SNMPINDEX}'
+              key: 'awa.job.state[{#NAME}]'
+              delay: 30s
+              valuemap:
+                name: 'AWA job state'
+              trigger_prototypes:
+                - uuid: 5bcec878ed514316b9e7ce33bf7635e2
+                  expression: 'last(/AWA by SNMP/awa.job.state[{#NAME}])>=6 and last(/AWA by SNMP/awa.job.state[{#NAME}])<=9'
+                  name: 'AWA: job {#NAME} has failed, is overdue or hangs'
+                  priority: WARNING
+                  dependencies:
+                    - name: 'AWA: no server answers'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+            - uuid: 26a971d89f6e42ba8c694f2099f93307
+              name: 'AWA job {#NAME}: time since the last success'
+              type: SNMP_AGENT
+              snmp_oid: '{$AWA.ROOT}.1.11.1.8.{#SNMPINDEX}'
+              key: 'awa.job.success.age[{#NAME}]'
+              delay: 1m
+              units: s
       macros:
         - macro: '{$AWA.ROOT}'
           value: 1.3.6.1.4.1.8072.9999.9999.29537
@@ -423,6 +470,29 @@ zabbix_export:
               newvalue: 'offline'
             - value: '5'
               newvalue: 'left'
+        - uuid: bd174a40cdc5409589190e2a45c91039
+          name: 'AWA job state'
+          mappings:
+            - value: '1'
+              newvalue: 'waiting'
+            - value: '2'
+              newvalue: 'running'
+            - value: '3'
+              newvalue: 'retrying'
+            - value: '4'
+              newvalue: 'paused'
+            - value: '5'
+              newvalue: 'unregistered'
+            - value: '6'
+              newvalue: 'failed'
+            - value: '7'
+              newvalue: 'lost'
+            - value: '8'
+              newvalue: 'overdue'
+            - value: '9'
+              newvalue: 'hanging'
+            - value: '10'
+              newvalue: 'unknown'
         - uuid: 55385f91302c413c83b901ab0b59de51
           name: 'AWA package state'
           mappings:
@@ -527,6 +597,22 @@ zabbix_export:
           name: 'AWA: notification awaPackageFailed'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.10|awaPackageFailed)([^0-9.]|$)"]'
+          delay: '0'
+          history: 2w
+          trends: '0'
+          value_type: LOG
+        - uuid: 6952005e1ee449c2a8366c2f965c75aa
+          name: 'AWA: notification awaJobFailed'
+          type: SNMP_TRAP
+          key: 'snmptrap["(29537\.0\.11|awaJobFailed)([^0-9.]|$)"]'
+          delay: '0'
+          history: 2w
+          trends: '0'
+          value_type: LOG
+        - uuid: bf7167dea47c4ab5bdf33ebeca1e7592
+          name: 'AWA: notification awaJobRecovered'
+          type: SNMP_TRAP
+          key: 'snmptrap["(29537\.0\.12|awaJobRecovered)([^0-9.]|$)"]'
           delay: '0'
           history: 2w
           trends: '0'

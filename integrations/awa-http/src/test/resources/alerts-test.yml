@@ -63,6 +63,9 @@ tests:
       - {series: 'awa_check_info{cluster="c",viewer="a",name="disk",node="b",level="warning"}', values: '1+0x10'}
       - {series: 'awa_job_next_run_timestamp_seconds{cluster="c",viewer="a",name="report"}', values: '0+0x10'}
       - {series: 'awa_job_info{cluster="c",viewer="a",name="report",outcome="failed"}', values: '1+0x10'}
+      - {series: 'awa_job_info{cluster="c",viewer="a",name="removed",outcome="failed"}', values: '1+0x10'}
+      - {series: 'awa_job_state_info{cluster="c",viewer="a",name="removed",state="unregistered"}', values: '1+0x10'}
+      - {series: 'awa_job_state_info{cluster="c",viewer="a",name="export",state="hanging"}', values: '1+0x10'}
     promql_expr_test:
       - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
         eval_time: 10m
@@ -73,6 +76,7 @@ tests:
           - {labels: '{alertname="AwaCheckFailed",name="disk",node="b"}', value: 1}
           - {labels: '{alertname="AwaJobFailed",name="report"}', value: 1}
           - {labels: '{alertname="AwaJobOverdue",name="report"}', value: 1}
+          - {labels: '{alertname="AwaJobHanging",name="export"}', value: 1}
   - name: a node has problems of its own
     interval: 1m
     input_series:

@@ -7,6 +7,7 @@ import io.arewealive.event.AwaListener;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.Events;
 import io.arewealive.exec.Exec;
+import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Packages;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.Row;
@@ -152,6 +153,11 @@ public final class RemoteAwa implements Server {
     @Override
     public Packages packages() {
         return new RemotePackages(link, author);
+    }
+
+    @Override
+    public Jobs jobs() {
+        return new RemoteJobs(link, author);
     }
 
     @Override

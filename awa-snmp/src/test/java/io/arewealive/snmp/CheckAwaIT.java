@@ -3,6 +3,8 @@ package io.arewealive.snmp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.failover.JobState;
+import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.NodeState;
@@ -11,11 +13,15 @@ import io.arewealive.status.Section;
 import io.arewealive.testkit.Examples;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the Nagios plugin against real agents. */
 @SuppressWarnings("try") // agents only need to be open
+@EnabledOnOs(OS.LINUX)
 class CheckAwaIT {
 
     private static final Path PLUGIN =
@@ -103,7 +110,7 @@ class CheckAwaIT {
                 "--quorum bad                    | --quorum bad: must be ok, warning or critical",
                 "--conf /nonexistent/awa-snmp    | --conf /nonexistent/awa-snmp: there is no snmp.conf that can be read",
                 "--warn                          | unknown option --warn; try check_awa --help",
-                "--node a --package b            | --node, --package and --service are a check each; give one of them",
+                "--node a --package b            | --job, --node, --package and --service are a check each; give one of them",
                 "-w                              | -w needs a value; try check_awa --help"
             })
     void reportsInvalidUsageAsUnknownInOneLine(String options, String line) throws Exception {
@@ -288,5 +295,20 @@ class CheckAwaIT {
 
     private static String[] words(String text) {
         return text.strip().split(" +", -1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WAITING, 3600, 0", "UNREGISTERED, 3600, 0", "HANGING, 3600, 1", "PAUSED, 60, 2"})
+    void reportsStateAndLastSuccessOfJob(JobState state, int within, int exitCode) throws Exception {
+        Optional<Instant> success = Optional.of(awa.status().takenAt().minusSeconds(600));
+        awa.set(
+                Section.JOBS,
+                List.of(new JobStatus(
+                        "report", "every 1h", state, List.of(), Optional.empty(), success, Optional.empty())));
+
+        Tool check = check("127.0.0.1:" + port, "--job report --success-within " + within);
+
+        assertTrue(check.out().contains("| last_success=600s;;" + within), check.out());
+        assertEquals(exitCode, check.exitCode());
     }
 }

@@ -194,6 +194,26 @@ class TrapIT {
         awa.emit(EventStream.CLUSTER, EventType.SERVICE, Severity.CRITICAL, "shop", details);
     }
 
+    @Test
+    void reportsFailureAndRecoveryOfJobButNoRetry() throws Exception {
+        receive();
+        try (var agent = new SnmpFace().open(awa)) {
+            jobChanged(Severity.INFO, Map.of("job", "report", "state", "retrying"));
+            jobChanged(Severity.WARNING, Map.of("job", "report", "state", "failed"));
+            jobChanged(Severity.INFO, Map.of("job", "report", "state", "waiting", "over", "true"));
+            await("awaJobRecovered");
+
+            assertEquals(1, received("awaJobFailed"), this::log);
+            assertTrue(
+                    log().matches("(?s).*awaJobName.\\d+ = STRING: report\\s+\\S+ = INTEGER: failed\\(6\\).*"),
+                    this::log);
+        }
+    }
+
+    private void jobChanged(Severity severity, Map<String, String> details) {
+        awa.emit(EventStream.CLUSTER, EventType.DEGRADED, severity, "schedule report", details);
+    }
+
     private void packageChanged(Severity severity, Map<String, String> details) {
         awa.emit(EventStream.CLUSTER, EventType.PACKAGE, severity, "db", details);
     }

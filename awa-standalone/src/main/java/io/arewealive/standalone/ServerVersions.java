@@ -17,18 +17,28 @@ final class ServerVersions {
     static void requireJoinTokens(ClusterStatus status) {
         require(
                 status,
+                KEY_EXCHANGE,
                 node -> node.id().equals(status.viewerId()),
                 "join tokens; restart it with this version of AWA, or run this command on an upgraded server");
     }
 
     static void requireKeyRenewal(ClusterStatus status) {
-        require(status, node -> true, "awa keys renew; upgrade all servers, and restart them");
+        require(status, KEY_EXCHANGE, node -> true, "awa keys renew; upgrade all servers, and restart them");
     }
 
-    private static void require(ClusterStatus status, Predicate<NodeStatus> isInvolved, String featureAndRemedy) {
+    static void requireJobOperations(ClusterStatus status) {
+        require(
+                status,
+                Protocol.STORED_JOBS,
+                node -> node.id().equals(status.viewerId()),
+                "operations on jobs; upgrade all nodes");
+    }
+
+    private static void require(
+            ClusterStatus status, int version, Predicate<NodeStatus> isInvolved, String featureAndRemedy) {
         List<String> old = status.nodes().stream()
                 .filter(isInvolved)
-                .filter(node -> node.protocol().orElse(KEY_EXCHANGE) < KEY_EXCHANGE)
+                .filter(node -> node.protocol().orElse(version) < version)
                 .map(NodeStatus::name)
                 .toList();
         if (!old.isEmpty()) {

@@ -157,6 +157,7 @@ public final class Beans implements AutoCloseable {
             registry.add(names.of("Heartbeat"), HeartbeatBean.of(awa));
             registry.add(names.of("Checks"), ChecksBean.of(awa));
             registry.add(names.of(PackagesBean.TYPE), PackagesBean.of(awa));
+            registry.add(names.of(JobsBean.TYPE), JobsBean.of(awa));
             registry.add(
                     names.of("Failover"),
                     FailoverBean.of(

@@ -1,6 +1,7 @@
 package io.arewealive.snmp.mib;
 
 import io.arewealive.event.Event;
+import io.arewealive.failover.JobState;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.NodeState;
 import java.util.List;
@@ -84,6 +85,11 @@ public final class AwaMib {
     /** Returns the value of {@code awaPackageState} for this state. */
     public static int number(PackageState state) {
         return Description.PACKAGE_STATE.values().indexOf(state) + 1;
+    }
+
+    /** Returns the value of {@code awaJobState} for this state. */
+    public static int number(JobState state) {
+        return Description.JOB_STATE.values().indexOf(state) + 1;
     }
 
     /** Returns the notification with this name. */

@@ -1,5 +1,6 @@
 package io.arewealive.snmp.mib;
 
+import io.arewealive.failover.JobState;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.node.NodeChange.Action;
@@ -44,8 +45,14 @@ final class Description {
                     + " was lost in the meantime.",
             List.of(ActionState.values()));
 
+    static final Enumeration<JobState> JOB_STATE = new Enumeration<>(
+            "AwaScheduleState",
+            "The state of a job. It needs no attention while it is waiting, running, retrying, paused or unregistered"
+                    + " (no instance has it). Otherwise its last run has failed or was lost, a run is overdue or"
+                    + " hanging, or its state is unknown.",
+            List.of(JobState.values()));
     static final List<Enumeration<?>> CONVENTIONS =
-            List.of(NODE_STATE, ROLE, SEVERITY, CHANGE_ACTION, PACKAGE_STATE, ACTION_STATE);
+            List.of(NODE_STATE, ROLE, SEVERITY, CHANGE_ACTION, PACKAGE_STATE, ACTION_STATE, JOB_STATE);
 
     private Description() {}
 
@@ -97,7 +104,8 @@ final class Description {
                 InstanceColumns.table(),
                 CheckColumns.table(),
                 PackageColumns.table(),
-                ActionColumns.table());
+                ActionColumns.table(),
+                JobColumns.table());
     }
 
     static List<NotificationType> notices() {
@@ -153,7 +161,17 @@ final class Description {
                         "awaPackageFailed",
                         "A package failed on a node, cannot be stopped there, or is not running on any node although it"
                                 + " should be; see awaPackageState and awaEventMessage.",
-                        about("awaPackageName", "awaPackageState", "awaPackageNode")));
+                        about("awaPackageName", "awaPackageState", "awaPackageNode")),
+                new NotificationType(
+                        11,
+                        "awaJobFailed",
+                        "A run of a job has failed, was lost, is overdue or hangs; see awaJobState and awaEventMessage.",
+                        about("awaJobName", "awaJobState")),
+                new NotificationType(
+                        12,
+                        "awaJobRecovered",
+                        "The problem that awaJobFailed reported is over.",
+                        about("awaJobName", "awaJobState")));
     }
 
     private static List<String> about(String... objects) {

@@ -33,7 +33,7 @@ public final class MibText {
             "netSnmpPlaypen");
     private static final Pattern DOT = Pattern.compile("\\.");
     private static final Pattern SPACE = Pattern.compile(" ");
-    private static final String DATE = "202612220000Z";
+    private static final String DATE = "202612280000Z";
 
     private final Root root;
     private final AwaMib mib;

@@ -26,6 +26,7 @@ import java.time.Instant;
  * @param instances the instances, by number
  * @param actions the pending and failed actions, by number
  * @param checks the results of scheduled checks, by number
+ * @param jobs the scheduled jobs, by number
  * @param changes the newest changes of the node table, by version
  * @param events the newest events of the cluster, by number
  * @param asked when the request arrived
@@ -40,6 +41,7 @@ public record View(
         Rows<InstanceStatus> instances,
         Rows<ActionStatus> actions,
         Rows<CheckStatus> checks,
+        Rows<JobColumns.ObservedJob> jobs,
         Rows<NodeChange> changes,
         Rows<Event> events,
         Instant asked) {
@@ -56,6 +58,7 @@ public record View(
                 Rows.named(status.sections().of(Section.INSTANCES), InstanceStatus::name),
                 Rows.ascending(status.sections().of(Section.ACTIONS), ActionStatus::id),
                 Rows.named(status.sections().of(Section.CHECKS), CheckStatus::subject),
+                JobColumns.rows(status),
                 changes,
                 events,
                 asked);
@@ -73,6 +76,7 @@ public record View(
                 instances,
                 actions,
                 checks,
+                jobs,
                 otherChanges,
                 otherEvents,
                 otherwiseAsked);

@@ -3,6 +3,8 @@ package io.arewealive.snmp.trap;
 import io.arewealive.check.CheckStatus;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
+import io.arewealive.failover.JobState;
+import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.heartbeat.ServiceStatus;
@@ -59,7 +61,11 @@ final class NotificationPayload {
             case "awaNodeStatus" -> Optional.of(new Integer32(state(event, view)));
             case "awaNodeName", "awaPackageName", "awaServiceName" -> Optional.of(text(event.subject()));
             case "awaNodeReason" -> Optional.of(text(reason(event, view)));
-            case "awaPackageState" -> packageState(event).map(Integer32::new);
+            case "awaPackageState" ->
+                stateIn(event, PackageState.values()).map(AwaMib::number).map(Integer32::new);
+            case "awaJobName" -> detail("job", event);
+            case "awaJobState" ->
+                stateIn(event, JobState.values()).map(AwaMib::number).map(Integer32::new);
             case "awaPackageNode" -> Optional.of(text(event.details().getOrDefault("node", "")));
             case "awaCheckName" -> Optional.of(text(partOf(event, 0)));
             case "awaCheckNode" -> Optional.of(text(partOf(event, 1)));
@@ -115,6 +121,9 @@ final class NotificationPayload {
         if (object.startsWith("awaNode")) {
             return index(event, view.status().nodes().stream().map(NodeStatus::name));
         }
+        if (object.startsWith("awaJob")) {
+            return index(event, view.status().jobs().stream().map(JobStatus::name));
+        }
         if (object.startsWith("awaCheck")) {
             return index(
                     event, view.status().sections().of(Section.CHECKS).stream().map(CheckStatus::subject));
@@ -132,10 +141,9 @@ final class NotificationPayload {
     }
 
     private static long index(Event event, Stream<String> names) {
+        String name = event.details().getOrDefault("job", event.subject());
         return NameIndexes.of(names.toList())
-                .getOrDefault(
-                        event.subject(),
-                        NameIndexes.of(List.of(event.subject())).getOrDefault(event.subject(), 1L));
+                .getOrDefault(name, NameIndexes.of(List.of(name)).getOrDefault(name, 1L));
     }
 
     private Optional<Variable> scalar(String object, View view) {
@@ -162,12 +170,11 @@ final class NotificationPayload {
         return AwaMib.number(known);
     }
 
-    /** Returns the number of the package state; empty for a state that only newer versions know. */
-    private static Optional<Integer> packageState(Event event) {
-        return Arrays.stream(PackageState.values())
+    /** Returns the state of a package or job; empty for a state that only newer versions know. */
+    private static <E extends Enum<E>> Optional<E> stateIn(Event event, E[] states) {
+        return Arrays.stream(states)
                 .filter(state -> Words.of(state).equals(event.details().get("state")))
-                .findFirst()
-                .map(AwaMib::number);
+                .findFirst();
     }
 
     private static Event withoutNumber(Event event) {

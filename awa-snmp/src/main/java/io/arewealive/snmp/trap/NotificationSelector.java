@@ -30,7 +30,8 @@ final class NotificationSelector {
             EventType.QUORUM,
             EventType.PACKAGE,
             EventType.SERVICE,
-            EventType.CHECK);
+            EventType.CHECK,
+            EventType.DEGRADED);
 
     private final Awa awa;
     private final Instant since;
@@ -67,10 +68,19 @@ final class NotificationSelector {
             case LEADER -> Optional.of("awaLeaderChanged");
             case MASTER -> Optional.of("awaMasterChanged");
             case PACKAGE -> ofPackage(event);
+            case DEGRADED -> event.details().containsKey("job") ? ofJob(event) : Optional.empty();
             case SERVICE -> ofService(event, "awaServiceStatusChanged");
             case CHECK -> ofService(event, isHealthy(event) ? "awaCheckRecovered" : "awaCheckFailed");
             default -> Optional.empty();
         };
+    }
+
+    /** Selects alerts and their ends, but no attempts that are repeated. */
+    private static Optional<String> ofJob(Event event) {
+        if (event.severity() != Severity.INFO) {
+            return Optional.of("awaJobFailed");
+        }
+        return event.details().containsKey("over") ? Optional.of("awaJobRecovered") : Optional.empty();
     }
 
     /** Selects only packages that run on another node than before, or may need attention. All other steps are in the event table. */

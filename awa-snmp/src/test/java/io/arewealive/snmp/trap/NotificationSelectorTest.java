@@ -39,6 +39,7 @@ class NotificationSelectorTest {
         assertEquals(
                 List.of(
                         "awa.check",
+                        "awa.degraded",
                         "awa.leader",
                         "awa.master",
                         "awa.node.status",
@@ -57,7 +58,17 @@ class NotificationSelectorTest {
                 Severity.CRITICAL,
                 "web-1",
                 "!",
-                Map.of("quorum", "false", "leader", "web-1", "code", "ER0023", "previous_code", "000000"));
+                Map.of(
+                        "job",
+                        "report",
+                        "quorum",
+                        "false",
+                        "leader",
+                        "web-1",
+                        "code",
+                        "ER0023",
+                        "previous_code",
+                        "000000"));
     }
 
     private static Awa leader() {

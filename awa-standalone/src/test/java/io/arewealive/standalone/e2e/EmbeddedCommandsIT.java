@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.failover.Schedule;
 import io.arewealive.standalone.QuickCommands;
 import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,8 +35,8 @@ class EmbeddedCommandsIT {
                 .set("awa.first", "true")
                 .set("awa.store", "none")
                 .start()) {
+            awa.failover().schedule("report", Schedule.cron("@yearly", ZoneOffset.UTC), due -> {});
             int unused = System.in.read();
-            awa.keyValue();
         }
     }
 
@@ -67,6 +69,7 @@ class EmbeddedCommandsIT {
                 assertTrue(result.code() <= 1, () -> line + ": " + result);
             }
             assertTrue(awa("status").out().contains("web-1"));
+            operatesJob();
             assertEquals(
                     0,
                     Launcher.run(
@@ -81,6 +84,18 @@ class EmbeddedCommandsIT {
         assertTrue(
                 awa("kv", "get", "colour").err().contains("no server runs with the data directory"),
                 "the service has ended");
+    }
+
+    private void operatesJob() {
+        await().atMost(Box.LONGEST).until(() -> awa("schedule", "list").out().contains("waiting"));
+        assertEquals(0, awa("schedule", "pause", "report").code());
+        assertTrue(awa("schedule", "list", "--json").out().contains("paused"));
+        assertEquals(0, awa("schedule", "run", "report").code());
+        await().atMost(Box.LONGEST)
+                .until(() -> awa("schedule", "history", "report").out().contains("web-1  done"));
+        assertEquals(0, awa("schedule", "resume", "report").code());
+        assertTrue(awa("schedule", "forget", "report").err().contains("still has"));
+        assertEquals(1, awa("schedule", "run", "missing").code());
     }
 
     private Path data() {

@@ -2,8 +2,11 @@ package io.arewealive.http;
 
 import io.arewealive.check.CheckStatus;
 import io.arewealive.event.EventType;
+import io.arewealive.failover.JobState;
+import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
+import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
@@ -17,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Clusters with a past and with all kinds of work, for tests and for the screenshots in the documentation. */
 public final class ExampleClusters {
@@ -46,11 +50,35 @@ public final class ExampleClusters {
                 List.of(
                         leadership("import", "db-2", "db-1", "11-20T11:45:46"),
                         leadership("master", "db-1", "db-2", "10-28T16:00:02")));
+        List<ScheduleStatus> runs = List.of(
+                job("cleanup", "every 15m", "db-2", "11-20T11:45:00", "11-20T12:00:00"),
+                job("nightly-report", "0 2 * * * UTC", "db-1", "11-20T02:00:00", "11-21T02:00:00"));
+        cluster.set(Section.SCHEDULES, runs);
         cluster.set(
-                Section.SCHEDULES,
-                List.of(
-                        job("cleanup", "every 15m", "db-2", "11-20T11:45:00", "11-20T12:00:00"),
-                        job("nightly-report", "0 2 * * * UTC", "db-1", "11-20T02:00:00", "11-21T02:00:00")));
+                Section.JOBS,
+                runs.stream()
+                        .map(run -> new JobStatus(
+                                run.name(),
+                                run.schedule(),
+                                JobState.WAITING,
+                                List.of(run.node()),
+                                run.next(),
+                                run.ended(),
+                                Optional.empty()))
+                        .toList());
+        cluster.set(
+                Section.RUNS,
+                runs.stream()
+                        .map(run -> new RunStatus(
+                                run.name(),
+                                run.due(),
+                                1,
+                                run.node(),
+                                run.outcome(),
+                                run.began(),
+                                OptionalLong.of(41_000),
+                                Optional.empty()))
+                        .toList());
         cluster.set(
                 Section.PACKAGES,
                 List.of(PackageStatus.COLUMNS.with(

@@ -1,6 +1,7 @@
 package io.arewealive.http.metrics;
 
 import io.arewealive.check.CheckStatus;
+import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.ScheduleStatus;
@@ -24,7 +25,8 @@ final class WorkMetrics {
 
     static void add(Exposition out, ClusterStatus status) {
         addLeaderships(out, status);
-        addJobs(out, status.schedules());
+        addLastRuns(out, status.schedules());
+        addJobs(out, status.jobs());
         addPackages(out, status);
         addServices(out, status.sections().of(Section.SERVICES));
         addChecks(out, status.sections().of(Section.CHECKS));
@@ -40,11 +42,18 @@ final class WorkMetrics {
         all.forEach(each -> each.leader().ifPresent(leader -> out.sample(1, NAME, each.name(), NODE, leader)));
     }
 
-    private static void addJobs(Exposition out, List<ScheduleStatus> jobs) {
+    private static void addLastRuns(Exposition out, List<ScheduleStatus> jobs) {
         out.gauge("awa_job_info", "Node and outcome of the last run of a job, as labels.");
         jobs.forEach(job -> out.sample(1, NAME, job.name(), NODE, job.node(), "outcome", Words.of(job.outcome())));
         out.gauge("awa_job_last_run_timestamp_seconds", "When the last run of a job started.");
         jobs.forEach(job -> out.timestamp(Optional.of(job.began()), NAME, job.name()));
+    }
+
+    private static void addJobs(Exposition out, List<JobStatus> jobs) {
+        out.gauge("awa_job_state_info", "The state of a job, as a label.");
+        jobs.forEach(job -> out.sample(1, NAME, job.name(), STATE, Words.of(job.state())));
+        out.gauge("awa_job_last_success_timestamp_seconds", "When the last successful run of a job ended.");
+        jobs.forEach(job -> out.timestamp(job.lastSuccess(), NAME, job.name()));
         out.gauge("awa_job_next_run_timestamp_seconds", "When the next run of a job is due.");
         jobs.forEach(job -> out.timestamp(job.next(), NAME, job.name()));
     }

@@ -20,8 +20,7 @@ final class ProblemTimes {
         status.nodes().stream()
                 .filter(node -> node.state() != NodeState.ONLINE)
                 .forEach(node -> bySubject.put(node.name(), node.since()));
-        status.schedules().stream()
-                .filter(job -> !job.isWell())
+        status.failedRuns()
                 .forEach(job ->
                         bySubject.put("schedule " + job.name(), job.ended().orElse(job.began())));
         var sections = status.sections();

@@ -4,9 +4,10 @@ import static io.arewealive.http.page.Cards.cell;
 import static io.arewealive.http.page.Cards.name;
 
 import io.arewealive.check.CheckStatus;
+import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
-import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.failover.RunStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.http.page.Cards.Row;
@@ -17,6 +18,7 @@ import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,9 +27,6 @@ import java.util.function.Function;
 /** The tables of leaderships, jobs, packages, services and checks. */
 record WorkTables(ClusterStatus status) {
 
-    /** A run starts a moment after its due time. */
-    private static final Duration OVERDUE_AFTER = Duration.ofSeconds(10);
-
     /** Returns the tables that have rows. */
     List<Element> render() {
         List<Element> tables = new ArrayList<>();
@@ -35,7 +34,11 @@ record WorkTables(ClusterStatus status) {
                 .filter(each -> !each.name().startsWith(PackageStatus.LEADERSHIP_PREFIX))
                 .toList();
         add(tables, "Leaderships", List.of("Name", "Leader", "Since", "Standby"), leaderships, WorkTables::leadership);
-        add(tables, "Jobs", List.of("Name", "Ran on", "Last run", "Next run"), status.schedules(), this::job);
+        add(tables, "Jobs", List.of("Name", "State", "Last success", "Next run"), status.jobs(), WorkTables::job);
+        List<RunStatus> runs = status.sections().of(Section.RUNS).stream()
+                .sorted(Comparator.comparing(RunStatus::began).reversed())
+                .toList();
+        add(tables, "Last runs", List.of("Job", "Ran on", "Outcome", "Began"), runs, WorkTables::run);
         add(
                 tables,
                 "Failover packages",
@@ -83,18 +86,36 @@ record WorkTables(ClusterStatus status) {
                         cell(each.next().orElse("none"))));
     }
 
-    private Row job(ScheduleStatus job) {
-        Tone tone = job.isWell() ? Tone.GOOD : Tone.WARN;
-        boolean isOverdue = job.outcome() != ScheduleStatus.RunState.RUNNING
-                && job.next()
-                        .filter(next -> next.plus(OVERDUE_AFTER).isBefore(status.takenAt()))
-                        .isPresent();
-        Element next = isOverdue
-                ? cell(Tone.WARN.mark("overdue")).add(softTime(job.next().orElseThrow()))
-                : time(job.next());
-        Element last = cell(tone.mark(Words.of(job.outcome()))).add(softTime(job.began()));
+    private static Row job(JobStatus job) {
+        Tone tone = switch (job.state()) {
+            case WAITING, RUNNING -> Tone.GOOD;
+            case RETRYING, PAUSED, UNREGISTERED -> Tone.IDLE;
+            case FAILED, LOST, OVERDUE, HANGING, UNKNOWN -> Tone.WARN;
+        };
         return new Row(
-                isOverdue ? Tone.WARN : tone, List.of(name(job.name(), job.schedule()), cell(job.node()), last, next));
+                tone,
+                List.of(
+                        name(job.name(), job.schedule()),
+                        cell(tone.mark(Words.of(job.state()))),
+                        time(job.lastSuccess()),
+                        time(job.next())));
+    }
+
+    private static Row run(RunStatus run) {
+        Tone tone = switch (run.outcome()) {
+            case RUNNING, DONE -> Tone.GOOD;
+            case FAILED, UNKNOWN -> Tone.WARN;
+        };
+        Element outcome = cell(tone.mark(Words.of(run.outcome())));
+        run.durationMillis()
+                .ifPresent(millis -> outcome.add(Cards.soft("after " + Times.length(Duration.ofMillis(millis)))));
+        return new Row(
+                tone,
+                List.of(
+                        name(run.job(), run.attempt() == 1 ? "" : "attempt " + run.attempt()),
+                        cell(run.node()),
+                        outcome,
+                        time(Optional.of(run.began()))));
     }
 
     private Row failoverPackage(PackageStatus each) {
@@ -161,9 +182,5 @@ record WorkTables(ClusterStatus status) {
 
     private static Element time(Optional<Instant> time) {
         return time.map(Times::withDistance).map(Cards::cell).orElseGet(() -> cell("–"));
-    }
-
-    private static Element softTime(Instant time) {
-        return Cards.soft("").add(Times.withDistance(time));
     }
 }

@@ -101,7 +101,8 @@ class StatusPageTest {
                 "Nodes " + (size == 3 ? 2 : size - 2) + " of " + size + " online Voters 2 of 3 online Quorum yes");
         assertContains(text, "Offline since 2026-11-20 11:50:00 UTC : cable");
         assertContains(text, "Last outage 2026-11-19 21:14:05 UTC , for 7 min: process ended");
-        assertContains(text, "nightly-report 0 2 * * * UTC db-1 done 2026-11-20 02:00:00 UTC 2026-11-21 02:00:00 UTC");
+        assertContains(text, "nightly-report 0 2 * * * UTC waiting 2026-11-20 02:00:41 UTC 2026-11-21 02:00:00 UTC");
+        assertContains(text, "nightly-report db-1 done after 41");
         assertContains(text, "web 10.0.0.50/32 db-2 running");
     }
 
@@ -126,14 +127,6 @@ class StatusPageTest {
         assertContains(visibleText(cluster), "for 5 min: left No data from 2026-08-20 09:10:00 UTC for 3 min");
         assertFalse(
                 visibleText(cluster.outage("db-1", Duration.ofMinutes(1), "")).contains("No data from"));
-    }
-
-    @Test
-    void marksJobThatDidNotStart() {
-        ExampleCluster cluster = ExampleClusters.withOutage(3).advance(Duration.ofMinutes(10));
-        assertFalse(visibleText(cluster).contains("overdue"));
-
-        assertContains(visibleText(cluster.advance(Duration.ofSeconds(11))), "overdue 2026-11-20 12:00:00 UTC");
     }
 
     @Test
