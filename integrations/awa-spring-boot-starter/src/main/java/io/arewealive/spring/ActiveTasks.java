@@ -1,11 +1,13 @@
 package io.arewealive.spring;
 
 import io.arewealive.failover.Failover;
-import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
+import io.arewealive.failover.JobTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
 import io.arewealive.part.Registration;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -13,16 +15,20 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.convert.DurationStyle;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.scheduling.annotation.Scheduled;
 
 /** The candidacies and jobs of the annotated methods, from the moment the application is ready until it stops. Thread-safe. */
 final class ActiveTasks {
 
+    private static final String SHUTDOWN_PHASE = "spring.lifecycle.timeout-per-shutdown-phase";
+    private static final Duration MAX_STOP_TIMEOUT = Duration.ofDays(1);
+
     private final Failover failover;
+    private final UnaryOperator<String> resolver;
     private final ConfigurableEnvironment environment;
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     private final RunningCalls calls = new RunningCalls();
@@ -30,13 +36,18 @@ final class ActiveTasks {
     private final List<Leadership> whileLeader = new CopyOnWriteArrayList<>();
     private final Map<String, Registration> jobs = new ConcurrentHashMap<>();
 
-    ActiveTasks(Failover failover, ConfigurableEnvironment environment) {
+    ActiveTasks(Failover failover, UnaryOperator<String> resolver, ConfigurableEnvironment environment) {
         this.failover = failover;
+        this.resolver = resolver;
         this.environment = environment;
     }
 
     void register(ConfigurableListableBeanFactory beans) {
-        TaskMethod.findAll(beans, LeaderOnly.class).forEach(task -> leadership(task.annotation()));
+        TaskMethod.findAll(beans, LeaderOnly.class).forEach(task -> {
+            TaskWarnings.checkAsync(task);
+            TaskWarnings.checkFirstCall(task, resolver);
+            leadership(task.annotation());
+        });
         TaskMethod.findAll(beans, WhileLeader.class).forEach(this::runWhileLeader);
         TaskMethod.findAll(beans, ClusterScheduled.class).forEach(this::schedule);
         if (!whileLeader.isEmpty() || !jobs.isEmpty()) {
@@ -60,7 +71,7 @@ final class ActiveTasks {
     }
 
     /**
-     * Interrupts leader tasks and jobs. Calls of {@link LeaderOnly} methods keep their leaderships, so that no other instance begins the
+     * Interrupts leader tasks, and begins no run. Calls of {@link LeaderOnly} methods keep their leaderships, so that no other instance begins the
      * same work meanwhile. The result completes when all calls have ended.
      */
     CompletableFuture<?> stop() {
@@ -72,41 +83,46 @@ final class ActiveTasks {
     }
 
     private Leadership leadership(LeaderOnly annotation) {
-        return leaderOnly.computeIfAbsent(annotation.value(), name -> failover.leadership(resolve(name)));
+        return leaderOnly.computeIfAbsent(annotation.value(), name -> failover.leadership(resolver.apply(name)));
     }
 
     private void runWhileLeader(TaskMethod<WhileLeader> task) {
         task.requireOptionalParameter(long.class);
-        Leadership leadership = failover.leadership(resolve(task.annotation().value()));
+        TaskWarnings.checkAsync(task);
+        Leadership leadership =
+                failover.leadership(resolver.apply(task.annotation().value()));
         whileLeader.add(leadership);
         leadership.whileLeader(token -> calls.run(() -> task.invoke(token)));
     }
 
     private void schedule(TaskMethod<ClusterScheduled> task) {
         task.requireOptionalParameter(Instant.class, JobRun.class);
-        String name = resolve(task.annotation().name());
-        String cron = resolve(task.annotation().cron());
-        if (cron.equals(Scheduled.CRON_DISABLED)) {
-            return;
+        var attributes = new JobAttributes(task.annotation(), resolver);
+        try {
+            attributes.schedule().ifPresent(schedule -> schedule(task, schedule, attributes));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new IllegalArgumentException(task.description() + " is invalid: " + e.getMessage(), e);
         }
-        if (jobs.containsKey(name)) {
-            throw new IllegalStateException("@ClusterScheduled method " + task.method()
-                    + " must have a unique name, but another job is named " + name);
-        }
-        Schedule schedule =
-                Schedule.cron(cron, ZoneId.of(resolve(task.annotation().zone())));
-        String lease = resolve(task.annotation().lease());
-        JobOptions options = lease.isEmpty()
-                ? JobOptions.DEFAULT
-                : JobOptions.DEFAULT.withLease(DurationStyle.detectAndParse(lease));
-        jobs.put(name, failover.schedule(name, schedule, options, run -> {
-            if (!calls.run(() -> task.invoke(task.takes(JobRun.class) ? run : run.due()))) {
-                throw new InterruptedException("the application stopped before the run began");
-            }
-        }));
     }
 
-    private String resolve(String text) {
-        return environment.resolveRequiredPlaceholders(text);
+    private void schedule(TaskMethod<ClusterScheduled> task, Schedule schedule, JobAttributes attributes) {
+        String name = resolver.apply(task.annotation().name());
+        if (jobs.containsKey(name)) {
+            throw new IllegalStateException(
+                    task.description() + " must have a unique name, but another job is named " + name);
+        }
+        TaskWarnings.checkAsync(task);
+        TaskWarnings.checkZone(task, attributes, ZoneId.systemDefault());
+        JobTask job = run -> calls.runEvenIfClosed(() -> task.invoke(task.takes(JobRun.class) ? run : run.due()));
+        jobs.put(name, failover.schedule(name, schedule, attributes.options().withStopTimeout(stopTimeout()), job));
+    }
+
+    /** The last tenth of the phase lets an interrupted run end while the beans still work. */
+    private Duration stopTimeout() {
+        Duration phase = Binder.get(environment)
+                .bind(SHUTDOWN_PHASE, Duration.class)
+                .orElse(Duration.ofSeconds(30))
+                .abs();
+        return phase.compareTo(MAX_STOP_TIMEOUT) > 0 ? MAX_STOP_TIMEOUT : phase.minus(phase.dividedBy(10));
     }
 }

@@ -7,11 +7,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Adds health and metrics if the application has their libraries. Spring Boot 3 and 4 have the health API in different packages. */
 @Configuration(proxyBeanMethods = false)
+@Conditional(IfEnabled.class)
 class ActuatorConfiguration {
 
     private static final String HEALTH_ENABLED =
@@ -56,8 +58,10 @@ class ActuatorConfiguration {
     static class Metrics {
 
         @Bean
-        MeterBinder awaMetrics(ObjectProvider<Awa> awa) {
-            return new AwaMetrics(SingletonSupplier.of(awa::getObject));
+        MeterBinder awaMetrics(ObjectProvider<Awa> awa, ObjectProvider<TaskLifecycle> tasks) {
+            return new AwaMetrics(
+                    SingletonSupplier.of(awa::getObject),
+                    () -> tasks.getObject().jobNames());
         }
     }
 }

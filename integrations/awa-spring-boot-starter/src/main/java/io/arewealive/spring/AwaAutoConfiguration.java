@@ -1,7 +1,6 @@
 package io.arewealive.spring;
 
 import io.arewealive.Awa;
-import io.arewealive.AwaBuilder;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -9,12 +8,14 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Starts a node from the {@code awa.*} properties, unless the application defines its own {@link Awa} bean, and enables
- * {@link LeaderOnly}, {@link WhileLeader} and {@link ClusterScheduled}.
+ * {@link LeaderOnly}, {@link WhileLeader} and {@link ClusterScheduled}. With {@code awa.enabled=false} there is no node, and
+ * annotated methods do not run.
  */
 @AutoConfiguration
 @Import({ActuatorConfiguration.class, HttpConfiguration.class})
@@ -25,6 +26,7 @@ public final class AwaAutoConfiguration {
     AwaAutoConfiguration() {}
 
     @Bean(NODE_BEAN)
+    @Conditional(IfEnabled.class)
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization
     Awa awa(
@@ -36,12 +38,12 @@ public final class AwaAutoConfiguration {
         for (String dataSource : beans.getBeanNamesForType(DataSource.class, false, false)) {
             beans.registerDependentBean(dataSource, NODE_BEAN);
         }
-        AwaBuilder builder = new NodeSetup(environment, dataSources).builder();
-        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        return builder.start();
+        return new NodeSetup(environment, dataSources)
+                .start(Launch.current(), customizers.orderedStream().toList());
     }
 
     @Bean
+    @Conditional(IfEnabled.class)
     TaskLifecycle awaTaskLifecycle(
             Awa awa, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
         return new TaskLifecycle(awa, beans, environment);

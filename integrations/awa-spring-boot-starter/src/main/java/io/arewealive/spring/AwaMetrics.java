@@ -1,12 +1,15 @@
 package io.arewealive.spring;
 
 import io.arewealive.Awa;
+import io.arewealive.failover.JobState;
+import io.arewealive.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -15,8 +18,9 @@ import java.util.function.ToLongFunction;
  * Publishes the status of the node as gauges.
  *
  * @param awa looked up late, because the {@code DataSource} of the node may itself depend on the registry
+ * @param jobNames the names of the annotated jobs
  */
-record AwaMetrics(Supplier<Awa> awa) implements MeterBinder {
+record AwaMetrics(Supplier<Awa> awa, Supplier<List<String>> jobNames) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -27,6 +31,27 @@ record AwaMetrics(Supplier<Awa> awa) implements MeterBinder {
                 .register(registry);
         gauge("awa.jobs.failed", "Jobs whose last run failed or has an unknown outcome", AwaMetrics::failedJobs)
                 .register(registry);
+        gauge(
+                        "awa.idle",
+                        "1 if this instance cannot run jobs and leader tasks, otherwise 0",
+                        status -> status.idleReason().isPresent() ? 1 : 0)
+                .register(registry);
+        for (JobState state : JobState.values()) {
+            gauge(
+                            "awa.jobs",
+                            "Scheduled jobs",
+                            status -> status.jobs().stream()
+                                    .filter(job -> job.state() == state)
+                                    .count())
+                    .tag("state", Words.of(state))
+                    .register(registry);
+        }
+        jobNames.get()
+                .forEach(name -> Gauge.builder("awa.job.last.success.timestamp", () -> lastSuccess(name))
+                        .tags("cluster", awa.get().status().cluster(), "name", name)
+                        .baseUnit("seconds")
+                        .description("When the last successful run of a job ended")
+                        .register(registry));
         for (NodeState state : NodeState.values()) {
             gauge("awa.nodes", "Nodes as observed by this node", status -> nodes(status, state))
                     .tag("state", state.word())
@@ -40,7 +65,18 @@ record AwaMetrics(Supplier<Awa> awa) implements MeterBinder {
     }
 
     private Gauge.Builder<?> gauge(String name, String description, ToLongFunction<ClusterStatus> value) {
-        return Gauge.builder(name, () -> value.applyAsLong(awa.get().status())).description(description);
+        return Gauge.builder(name, () -> value.applyAsLong(awa.get().status()))
+                .tag("cluster", awa.get().status().cluster())
+                .description(description);
+    }
+
+    private double lastSuccess(String name) {
+        return awa.get().status().jobs().stream()
+                .filter(job -> job.name().equals(name))
+                .flatMap(job -> job.lastSuccess().stream())
+                .mapToDouble(time -> time.toEpochMilli() / 1e3)
+                .findAny()
+                .orElse(Double.NaN);
     }
 
     private static long heldLeaderships(ClusterStatus status) {
@@ -50,7 +86,7 @@ record AwaMetrics(Supplier<Awa> awa) implements MeterBinder {
     }
 
     private static long failedJobs(ClusterStatus status) {
-        return status.schedules().stream().filter(job -> !job.isWell()).count();
+        return status.failedRuns().size();
     }
 
     private static long nodes(ClusterStatus status, NodeState state) {

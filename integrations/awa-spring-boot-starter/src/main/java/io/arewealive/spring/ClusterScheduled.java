@@ -7,11 +7,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a bean's method once for each due time, on one of the instances that are ready. A shutdown or the loss of its lease
- * interrupts a run in progress.
+ * Runs a bean's method once for each due time, on one of the instances that are ready. At shutdown a run may finish within
+ * {@code spring.lifecycle.timeout-per-shutdown-phase}. Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}.
  *
  * <p>The method returns {@code void}, and is not private, static or final. It may have an {@link java.time.Instant} parameter for the due
- * time, or a {@link io.arewealive.failover.JobRun}, which also has the fencing token. All attributes may contain placeholders.
+ * time, or a {@link io.arewealive.failover.JobRun}, which also has the attempt and the fencing token. Texts may contain
+ * placeholders and expressions. Durations are written as {@code 20s} or {@code PT2M}.
  *
  * @see io.arewealive.failover.Failover#schedule
  */
@@ -24,15 +25,40 @@ public @interface ClusterScheduled {
     String name();
 
     /** Five fields as in a crontab, or six with seconds first. {@code -} disables the job on this instance. */
-    String cron();
+    String cron() default "";
 
-    /** The time zone of the expression. The default does not depend on the host, so that all instances have the same due times. */
-    String zone() default "UTC";
+    /** The interval between due times, counted from the beginning of 1970. */
+    String fixedRate() default "";
+
+    /** The time from the end of a run to the next one. */
+    String fixedDelay() default "";
+
+    /** The time zone of the expression. The default is UTC on every host, so that all instances have the same due times. */
+    String zone() default "";
 
     /**
-     * The lease of a run, such as {@code 20s} or {@code PT2M}. By default the interval of the job, between 3 and 30 s.
+     * The lease of a run. By default the interval of the job, between 3 and 30 s.
      *
      * @see io.arewealive.failover.JobOptions#withLease
      */
     String lease() default "";
+
+    /**
+     * How often a run is repeated after an exception or its time limit.
+     *
+     * @see io.arewealive.failover.JobOptions#withRetries
+     */
+    int retries() default 0;
+
+    /** The time before the first retry. It doubles with each further one, up to 32 times this value. */
+    String retryDelay() default "10s";
+
+    /** Whether a due time runs again if its instance was lost or stopped. Only for idempotent methods. */
+    boolean rerunIfLost() default false;
+
+    /** The time after which a run is interrupted and counts as failed. By default there is none. */
+    String timeLimit() default "";
+
+    /** Whether due times that are more than a minute late are discarded. By default one run makes up for them. */
+    boolean skipMissed() default false;
 }

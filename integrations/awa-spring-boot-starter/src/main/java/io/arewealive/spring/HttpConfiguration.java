@@ -9,12 +9,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Mounts the status page, the health checks and the metrics at {@code awa.http.path}, if that is set. */
 @Configuration(proxyBeanMethods = false)
+@Conditional(IfEnabled.class)
 class HttpConfiguration {
 
     private static final String PATH = "awa.http.path";

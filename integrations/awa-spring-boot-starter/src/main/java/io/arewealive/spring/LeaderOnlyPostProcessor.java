@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
@@ -33,7 +34,11 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     /** An earlier lookup would create the node and the {@code DataSource} before other post-processors exist. */
     @Override
     public void afterSingletonsInstantiated() {
-        lifecycle = Optional.of(lifecycleBean.getObject());
+        lifecycle = Optional.ofNullable(lifecycleBean.getIfAvailable());
+        if (lifecycle.isEmpty()) {
+            LogFactory.getLog("io.arewealive")
+                    .info("awa.enabled is false: this instance runs no jobs and no leader tasks");
+        }
     }
 
     private @Nullable Object intercept(MethodInvocation invocation) throws Throwable {

@@ -1,10 +1,13 @@
 package io.arewealive.spring;
 
 import io.arewealive.Awa;
+import io.arewealive.failover.JobStatus;
+import io.arewealive.show.Words;
 import io.arewealive.status.ClusterStatus;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The health of the node in Actuator's terms.
@@ -27,6 +30,11 @@ record NodeHealth(String status, Map<String, Object> details) {
         details.put("nodes", cluster.summary().total());
         details.put("online", cluster.summary().online());
         details.put("leaders", leaders);
+        details.put(
+                "jobs",
+                new TreeMap<>(cluster.jobs().stream()
+                        .collect(Collectors.toMap(JobStatus::name, job -> Words.of(job.state())))));
+        cluster.idleReason().ifPresent(reason -> details.put("idle", reason));
         details.put(
                 "problems",
                 cluster.problems().stream()

@@ -2,20 +2,25 @@ package io.arewealive.spring;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
+import io.arewealive.StartException;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Prepares the builder of the node from the properties and the {@code DataSource} of the application. */
+/** Starts the node from the properties and the {@code DataSource} of the application. */
 final class NodeSetup {
 
+    private static final Log LOG = LogFactory.getLog("io.arewealive");
     private static final int MAX_NAME_LENGTH = 64;
     private static final String APPLICATION_NAME = "spring.application.name";
     private static final String DISCOVERY = "awa.discovery";
@@ -29,19 +34,42 @@ final class NodeSetup {
         this.environment = environment;
         this.dataSources = dataSources;
         this.settings = new AwaProperties(environment).read();
+        settings.remove(IfEnabled.PROPERTY);
     }
 
-    AwaBuilder builder() {
-        AwaBuilder builder = Awa.builder().failFast();
+    Awa start(Launch launch, List<AwaBuilderCustomizer> customizers) {
+        if (launch == Launch.TRAINING) {
+            settings.clear();
+            return builder(launch).start();
+        }
+        // A customizer may rely on the database.
+        AwaBuilder builder =
+                builder(launch == Launch.TEST_CONTEXT && !customizers.isEmpty() ? Launch.TEST_CODE : launch);
+        customizers.forEach(customizer -> customizer.customize(builder));
+        try {
+            return builder.start();
+        } catch (StartException e) {
+            if (launch == Launch.APPLICATION || e.reason() != StartException.Reason.NO_START_GIVEN) {
+                throw e;
+            }
+            LOG.info("AWA was started by a test, so this context is a cluster of its own");
+            return builder.first().start();
+        }
+    }
+
+    private AwaBuilder builder(Launch launch) {
+        AwaBuilder builder = Awa.builder();
         clusterName().ifPresent(name -> builder.set("awa.cluster", name, APPLICATION_NAME));
         // The default of the core would create tables as soon as it has a DataSource and finds the application's
         // EclipseLink.
         builder.set(STORE, "none", "default of the Spring Boot starter");
-        if (is(DISCOVERY, "database")) {
-            builder.database(dataSourceFor(DISCOVERY));
-        } else if (Stream.of(DISCOVERY, "awa.join", "awa.first").noneMatch(settings::containsKey)) {
-            dataSources.ifUnique(builder::database);
+        if (launch != Launch.APPLICATION) {
+            leaveNoTraces(builder);
         }
+        if (launch == Launch.TRAINING) {
+            return builder; // without a start mode, the node loads its classes and does no work
+        }
+        chooseCluster(builder.failFast(), launch);
         for (String key : List.of(STORE, "awa.witness")) {
             if (is(key, "datasource")) {
                 builder.resource(DataSource.class, dataSourceFor(key));
@@ -49,6 +77,38 @@ final class NodeSetup {
         }
         settings.forEach((key, value) -> builder.set(key, value.text(), value.origin()));
         return builder;
+    }
+
+    /** Sets defaults with which any number of nodes can start in one JVM and one directory. */
+    private void leaveNoTraces(AwaBuilder builder) {
+        String origin = "default of the Spring Boot starter in tests";
+        if (!settings.containsKey("awa.data") && !is(STORE, "file")) {
+            builder.set("awa.data", "memory", origin);
+            builder.set("awa.node.name", "test-" + UUID.randomUUID().toString().substring(0, 8), origin);
+        }
+        if (!settings.containsKey("awa.join")) {
+            builder.set("awa.node.port", "0", origin);
+        }
+        builder.set("awa.jmx.enabled", "false", origin);
+    }
+
+    private void chooseCluster(AwaBuilder builder, Launch launch) {
+        boolean isFirst = settings.containsKey("awa.first")
+                && Stream.of("false", "no", "off", "0").noneMatch(word -> is("awa.first", word));
+        boolean isOpen = !isFirst && Stream.of(DISCOVERY, "awa.join").noneMatch(settings::containsKey);
+        if (is(DISCOVERY, "database")
+                || (isOpen && launch != Launch.TEST_CONTEXT && dataSources.getIfUnique() != null)) {
+            builder.database(dataSourceFor(DISCOVERY));
+            if (clusterName().isEmpty() && !settings.containsKey("awa.cluster")) {
+                LOG.warn(APPLICATION_NAME
+                        + " is not set, so all services without a name that use this database share one"
+                        + " cluster, with its jobs and locks; set it, or awa.cluster");
+            }
+        } else if (isOpen && launch != Launch.APPLICATION) {
+            settings.keySet()
+                    .removeIf(key -> Stream.of(DISCOVERY, "awa.witness", "awa.bind", "awa.node.host")
+                            .anyMatch(key::startsWith));
+        }
     }
 
     /** Spring accepts any text as the name of an application. */

@@ -14,14 +14,20 @@ final class RunningCalls {
         void run() throws E;
     }
 
-    /** Runs the call unless the shutdown has begun, and returns whether it did. */
-    <E extends Throwable> boolean run(Call<E> call) throws E {
-        if (!enter()) {
-            return false;
-        }
+    /** Runs the call unless the shutdown has begun. */
+    <E extends Throwable> void run(Call<E> call) throws E {
+        runEvenIfClosed(() -> {
+            if (!isClosed()) {
+                call.run();
+            }
+        });
+    }
+
+    /** Runs a call that would otherwise be lost: a run that the node started just before the shutdown. */
+    <E extends Throwable> void runEvenIfClosed(Call<E> call) throws E {
+        enter();
         try {
             call.run();
-            return true;
         } finally {
             exit();
         }
@@ -34,11 +40,12 @@ final class RunningCalls {
         return ended;
     }
 
-    private synchronized boolean enter() {
-        if (!closed) {
-            count++;
-        }
-        return !closed;
+    private synchronized boolean isClosed() {
+        return closed;
+    }
+
+    private synchronized void enter() {
+        count++;
     }
 
     private synchronized void exit() {

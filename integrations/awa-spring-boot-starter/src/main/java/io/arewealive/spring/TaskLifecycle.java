@@ -1,10 +1,13 @@
 package io.arewealive.spring;
 
 import io.arewealive.Awa;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -36,6 +39,18 @@ final class TaskLifecycle
         TaskMethod.findAll(beans, LeaderOnly.class);
     }
 
+    List<String> jobNames() {
+        return TaskMethod.findAll(beans, ClusterScheduled.class).stream()
+                .map(task -> resolve(task.annotation().name()))
+                .toList();
+    }
+
+    /** Resolves placeholders and expressions in an attribute. */
+    private String resolve(String text) {
+        return Objects.toString(
+                new EmbeddedValueResolver(beans).resolveStringValue(environment.resolveRequiredPlaceholders(text)), "");
+    }
+
     /** Returns the tasks; empty before the application is ready and after its shutdown has begun. */
     Optional<ActiveTasks> active() {
         return active;
@@ -55,7 +70,7 @@ final class TaskLifecycle
 
     private void activateIfReady() {
         if (ready && running && active.isEmpty()) {
-            var tasks = new ActiveTasks(awa.failover(), environment);
+            var tasks = new ActiveTasks(awa.failover(), this::resolve, environment);
             active = Optional.of(tasks);
             tasks.register(beans);
         }

@@ -63,6 +63,14 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Method method, A 
         }
     }
 
+    String description() {
+        return description(method, annotation);
+    }
+
+    private static String description(Method method, Annotation annotation) {
+        return "@" + annotation.annotationType().getSimpleName() + " method " + method;
+    }
+
     boolean takes(Class<?> type) {
         return List.of(method.getParameterTypes()).equals(List.of(type));
     }
@@ -80,7 +88,6 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Method method, A 
     }
 
     private static IllegalStateException invalid(Method method, Annotation annotation, String rule) {
-        return new IllegalStateException(
-                "@" + annotation.annotationType().getSimpleName() + " method " + method + " " + rule);
+        return new IllegalStateException(description(method, annotation) + " " + rule);
     }
 }

@@ -163,6 +163,51 @@ class AnnotatedTasksIT {
         assertEquals(Duration.ofSeconds(77), job.leases.get(0), "the lease, a sixth, a tenth and a second");
     }
 
+    static class SlowJob {
+        final CountDownLatch mayEnd = new CountDownLatch(1);
+        private final Journal journal;
+
+        SlowJob(Journal journal) {
+            this.journal = journal;
+        }
+
+        @ClusterScheduled(name = "slow", fixedDelay = "#{2 * 500}", retries = 1, retryDelay = "0s", lease = "1m")
+        void work(JobRun run) throws InterruptedException {
+            if (run.attempt() == 1) {
+                throw new IllegalStateException("expected by this test");
+            }
+            journal.events.add("retried");
+            mayEnd.await();
+            journal.events.add("finished");
+        }
+    }
+
+    @Test
+    void shutdownLetsRunFinishBeforeBeansAreClosed() throws InterruptedException {
+        var context = applications.start(List.of(Journal.class, SlowJob.class), "awa.first=true");
+        Journal journal = context.getBean(Journal.class);
+        SlowJob job = context.getBean(SlowJob.class);
+        TaskLifecycle lifecycle = context.getBean(TaskLifecycle.class);
+        awaiting().until(() -> journal.events.contains("retried"));
+
+        var shutdown = new Thread(context::close);
+        shutdown.start();
+        awaiting().until(() -> !lifecycle.isRunning());
+        job.mayEnd.countDown();
+        shutdown.join();
+
+        assertEquals(List.of("retried", "finished", "beans closed"), journal.events);
+    }
+
+    @Test
+    void disabledStarterHasNoNodeAndSkipsAnnotatedMethods() {
+        var context =
+                applications.start(List.of(Journal.class, Tasks.class), "awa.enabled=false", "awa.http.path=/awa");
+
+        assertEquals(0, context.getBeanNamesForType(Awa.class).length);
+        assertFalse(runs(context.getBean(Tasks.class)));
+    }
+
     static class FinalMethod {
         @LeaderOnly
         final void work() {}

@@ -5,6 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -23,16 +26,35 @@ final class Applications implements AutoCloseable {
         application.setEnvironment(new AbstractEnvironment() {});
         application.setRegisterShutdownHook(false);
         application.setDefaultProperties(Map.of(
-                "spring.main.banner-mode", "off",
-                "logging.level.root", "off",
-                "awa.node.name", "web-" + (started.size() + 1),
-                "awa.bind", "127.0.0.1",
-                "awa.node.port", Ports.free(),
-                "awa.data", "memory"));
-        var context = application.run(
-                Stream.of(properties).map(property -> "--" + property).toArray(String[]::new));
+                "spring.main.banner-mode",
+                "off",
+                "logging.level.root",
+                "off",
+                "awa.node.name",
+                "web-" + (started.size() + 1),
+                "awa.bind",
+                "127.0.0.1",
+                "awa.node.port",
+                Ports.free(),
+                "awa.jmx.enabled",
+                "false",
+                "awa.data",
+                "memory"));
+        String[] arguments =
+                Stream.of(properties).map(property -> "--" + property).toArray(String[]::new);
+        var context = outsideOfTest(() -> application.run(arguments));
         started.add(context);
         return context;
+    }
+
+    /** The starter recognizes a test by its callers, which a new thread does not have. */
+    static <T> T outsideOfTest(Supplier<T> start) {
+        try {
+            return CompletableFuture.supplyAsync(start, task -> new Thread(task).start())
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : e;
+        }
     }
 
     /** Returns the property with which another application joins this one. */

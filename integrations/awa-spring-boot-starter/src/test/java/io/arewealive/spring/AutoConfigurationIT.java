@@ -84,6 +84,8 @@ class AutoConfigurationIT {
     @CsvSource({
         "awa.cluster=orders, true, none",
         "awa.discovery=database, true, none",
+        "awa.first=false, true, none",
+        "awa.enabled=true, true, none",
         "awa.first=true, false, none",
         "awa.first=true awa.witness=datasource, false, none",
         "awa.first=true awa.store=datasource, false, datasource"
@@ -149,6 +151,8 @@ class AutoConfigurationIT {
                                 .toString(),
                         details -> details.contains("problems=[web-1: this node"));
         assertEquals(0, registry.get("awa.quorum").gauge().value());
+        assertEquals(1, registry.get("awa.idle").tag("cluster", "awa").gauge().value());
+        assertTrue(member.getBean(HealthIndicator.class).health().getDetails().containsKey("idle"));
 
         var first = applications.start(List.of(), "awa.first=true", "awa.node.port=" + port);
         member.getBean(Awa.class).failover().leadership("import");

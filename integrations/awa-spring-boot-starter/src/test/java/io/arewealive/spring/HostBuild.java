@@ -46,7 +46,8 @@ record HostBuild(Path directory) {
         copy(Path.of("../../pom.xml"), own.resolve(artifact("awa", "pom")));
         copy(Path.of("../pom.xml"), own.resolve(artifact("awa-integrations", "pom")));
         copy(Path.of("../awa-bom/target/bom.xml"), own.resolve(artifact("awa-bom", "pom")));
-        for (String module : List.of("../../awa-api", "../../awa-core", "../awa-http", "../awa-spring-boot-starter")) {
+        for (String module : List.of(
+                "../../awa-api", "../../awa-core", "../../awa-jmx", "../awa-http", "../awa-spring-boot-starter")) {
             String name = Path.of(module).getFileName().toString();
             Path jar = own.resolve(artifact(name, "jar"));
             copy(Path.of(module, "pom.xml"), own.resolve(artifact(name, "pom")));

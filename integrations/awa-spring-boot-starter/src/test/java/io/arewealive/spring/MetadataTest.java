@@ -32,6 +32,9 @@ class MetadataTest {
         Stream<JsonObjectBuilder> settings = Catalogue.all().stream()
                 .filter(spec -> !spec.usedBy().equals("awa-standalone"))
                 .map(spec -> spec.isFamily() ? family(spec) : single(spec));
+        JsonObjectBuilder enabled = property(
+                        IfEnabled.PROPERTY, "java.lang.Boolean", "Whether to start a node and run annotated methods.")
+                .add("defaultValue", true);
         JsonObjectBuilder health = property(
                         "management.health.awa.enabled",
                         "java.lang.Boolean",
@@ -40,7 +43,7 @@ class MetadataTest {
 
         check(
                 "META-INF/spring-configuration-metadata.json",
-                Stream.concat(settings, Stream.of(health))
+                Stream.concat(settings, Stream.of(enabled, health))
                         .map(property -> "  " + property.build())
                         .distinct()
                         .collect(Collectors.joining(",\n", "{\"properties\": [\n", "\n]}\n")));

@@ -1,0 +1,18 @@
+package io.arewealive.spring;
+
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Matches unless {@code awa.enabled} is false. Unlike with {@code @ConditionalOnProperty}, a misspelled value does not turn the jobs off. */
+final class IfEnabled implements Condition {
+    static final String PROPERTY = "awa.enabled";
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+        return Binder.get(context.getEnvironment())
+                .bind(PROPERTY, Boolean.class)
+                .orElse(true);
+    }
+}

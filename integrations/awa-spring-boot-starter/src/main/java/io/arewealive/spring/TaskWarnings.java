@@ -1,0 +1,58 @@
+package io.arewealive.spring;
+
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Logs uses of the annotations that are valid, but rarely do what their author expects. */
+final class TaskWarnings {
+    private static final Log LOG = LogFactory.getLog("io.arewealive");
+    private static final Duration LONG_INTERVAL = Duration.ofMinutes(1);
+
+    private TaskWarnings() {}
+
+    static void checkAsync(TaskMethod<?> task) {
+        if (Stream.of(task.method(), task.method().getDeclaringClass())
+                .anyMatch(element -> AnnotatedElementUtils.hasAnnotation(element, Async.class))) {
+            LOG.warn(task.description()
+                    + " is @Async: the call returns at once, so its work can overlap on several instances,"
+                    + " and failures go unnoticed; remove @Async");
+        }
+    }
+
+    static void checkZone(TaskMethod<?> task, JobAttributes job, ZoneId local) {
+        if (job.lacksZone() && !local.normalized().equals(ZoneOffset.UTC)) {
+            LOG.warn(task.description() + " has no zone, so its times are in UTC and not in " + local
+                    + " as with @Scheduled; set zone");
+        }
+    }
+
+    static void checkFirstCall(TaskMethod<LeaderOnly> task, UnaryOperator<String> resolver) {
+        for (Scheduled each : AnnotatedElementUtils.findMergedRepeatableAnnotations(task.method(), Scheduled.class)) {
+            String text = resolver.apply(each.fixedRateString() + each.fixedDelayString());
+            String interval = text.isEmpty() ? Long.toString(Math.max(each.fixedRate(), each.fixedDelay())) : text;
+            if (each.initialDelay() <= 0 && each.initialDelayString().isEmpty() && isLong(interval, each.timeUnit())) {
+                LOG.warn(task.description()
+                        + " is first called before there is a leader, so that call is skipped and the next"
+                        + " one is a whole interval later; use @ClusterScheduled with fixedRate or fixedDelay instead");
+            }
+        }
+    }
+
+    private static boolean isLong(String interval, TimeUnit unit) {
+        try {
+            return DurationStyle.detectAndParse(interval, unit.toChronoUnit()).compareTo(LONG_INTERVAL) >= 0;
+        } catch (IllegalArgumentException e) {
+            return true; // only Spring's scheduler reads composite times such as 1h30m
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.arewealive.spring;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.TimeZone;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+
+@ExtendWith(OutputCaptureExtension.class)
+class StartWarningsIT {
+    static class Tasks {
+        @Async
+        @ClusterScheduled(name = "background", fixedRate = "1h")
+        void background() {}
+
+        @ClusterScheduled(name = "nightly", cron = "0 0 2 * * */2")
+        void nightly() {}
+
+        @LeaderOnly
+        @Scheduled(fixedRate = 1, timeUnit = TimeUnit.DAYS)
+        void rare() {}
+
+        @ClusterScheduled(name = "utc", cron = "@daily", zone = "UTC")
+        void harmlessZone() {}
+
+        @ClusterScheduled(name = "frequent", cron = "*/5 * * * *")
+        void harmlessCron() {}
+
+        @LeaderOnly
+        @Scheduled(fixedDelayString = "5s")
+        void harmlessDelay() {}
+    }
+
+    @Test
+    void warnsOfLikelyMistakesOnly(CapturedOutput output) {
+        TimeZone before = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+        try (var applications = new Applications()) {
+            applications.start(List.of(Tasks.class, AutoConfigurationIT.Database.class), "logging.level.root=warn");
+        } finally {
+            TimeZone.setDefault(before);
+        }
+
+        for (String text : List.of(
+                "spring.application.name is not set",
+                "background() is @Async",
+                "nightly() has no zone",
+                "rare() is first called",
+                "is due on other days")) {
+            assertTrue(output.getAll().contains(text), text);
+        }
+        assertFalse(output.getAll().contains("harmless"), output::getAll);
+    }
+}
