@@ -23,6 +23,7 @@ public final class ReplicatedRecords {
     // guarded by this
     private final RecordCache cache = new RecordCache();
     private @Nullable KvView cached;
+    private long restores;
 
     /**
      * Creates an instance, which reads the store when it is first used.
@@ -44,7 +45,9 @@ public final class ReplicatedRecords {
     /** Returns the current records; the same object as before if none has changed. Never waits for the network or for a disk. */
     public synchronized RecordSnapshot snapshot() {
         KvView now = store.get();
-        if (now != cached || !readChanges()) {
+        // A new store is published before the history is reset, so the cache may have changes of the former one.
+        if (now != cached || !readChanges() || restores != history.restores()) {
+            restores = history.restores();
             read(now);
             cached = readChanges() ? now : null;
         }

@@ -131,6 +131,9 @@ class DynamicInstancesIT {
         one.keyValue().set("key", KvValue.of("value")).orElseThrow();
         one.close();
         awaitVoters(two);
+        for (int change = 0; change < 5; change++) {
+            two.jobs().pause("report").orElseThrow();
+        }
         long token = two.keyValue().grant(Duration.ofMinutes(1)).orElseThrow().lease();
         two.close();
 
@@ -140,7 +143,11 @@ class DynamicInstancesIT {
         awaitVoters(again);
         awaiting().until(() -> again.status().jobs().get(0).lastSuccess().isPresent());
         assertTrue(again.keyValue().grant(Duration.ofMinutes(1)).orElseThrow().lease() > token);
-        awaitVoters(again, start(withDatabase("two").resource(InstantSource.class, later)));
+        Awa returned = start(withDatabase("two").resource(InstantSource.class, later));
+        awaitVoters(again, returned);
+        awaiting()
+                .untilAsserted(() ->
+                        assertEquals(again.status().jobs(), returned.status().jobs()));
         assertTrue(again.keyValue().unset("key").isDone());
     }
 

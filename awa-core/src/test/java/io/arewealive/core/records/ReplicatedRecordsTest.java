@@ -2,6 +2,7 @@ package io.arewealive.core.records;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.runtime.publish.KeyHistory;
+import io.arewealive.kv.KvChanges;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
@@ -119,6 +121,20 @@ class ReplicatedRecordsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void changesOfFormerEpochDoNotRemainInStoreThatWasPublishedFirst() {
+        IntStream.range(0, 20).forEach(i -> write(new KvWrite.Set(NUMBERS.key("a"), NUMBERS.write((long) i), 0)));
+        store = new KvState();
+        apply(new KvWrite.Set(NUMBERS.key("a"), NUMBERS.write(7L), 0), false);
+        records.snapshot();
+
+        history.restored(1);
+
+        assertInstanceOf(KvChanges.Compacted.class, history.since("", 20, 1), "a watch of the former epoch");
+        IntStream.range(0, 30).forEach(i -> write(new KvWrite.Set(NUMBERS.key("b"), NUMBERS.write((long) i), 0)));
+        assertEquals(Optional.of(7L), records.snapshot().find(NUMBERS, "a"));
     }
 
     private void write(KvWrite write) {

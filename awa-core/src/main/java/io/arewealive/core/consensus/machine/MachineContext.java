@@ -148,6 +148,7 @@ final class MachineContext {
         epoch = next;
         freshness.leasesLost(now.nanos());
         state = new ClusterState(state.clusterId());
+        emit(new Effect.KeysRestored(0));
         caughtUp = false;
         tableChanged();
     }

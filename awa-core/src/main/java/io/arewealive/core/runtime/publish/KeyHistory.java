@@ -6,6 +6,7 @@ import io.arewealive.kv.KvKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,11 @@ public final class KeyHistory {
     private final @Nullable KvChange[] buffer = new KvChange[MAX_CHANGES];
     private long floor;
     private long last;
+
+    /** The greatest revision that a restore has taken back, as a new epoch does. */
+    private long revokedUpTo;
+
+    private final AtomicLong restores = new AtomicLong();
     private long bytes;
     private int waiting;
     private boolean closed;
@@ -72,6 +78,8 @@ public final class KeyHistory {
         lock.lock();
         try {
             discardThrough(last);
+            revokedUpTo = Math.max(revokedUpTo, last);
+            restores.incrementAndGet();
             floor = revision;
             last = revision;
             signalWaiters();
@@ -79,6 +87,15 @@ public final class KeyHistory {
             lock.unlock();
         }
         ownKeyListener.run();
+    }
+
+    /** Returns how often the keys were restored. Revisions from before a restore may be used again for other changes. */
+    public long restores() {
+        return restores.get();
+    }
+
+    private boolean isUnknown(long revision) {
+        return revision < floor || (revision > last && revision <= revokedUpTo);
     }
 
     private void discardThrough(long revision) {
@@ -118,7 +135,7 @@ public final class KeyHistory {
     public KvChanges since(String prefix, long revision, int limit) {
         lock.lock();
         try {
-            return revision < floor ? new KvChanges.Compacted(last, floor) : collect(prefix, revision, limit);
+            return isUnknown(revision) ? new KvChanges.Compacted(last, floor) : collect(prefix, revision, limit);
         } finally {
             lock.unlock();
         }
@@ -131,7 +148,7 @@ public final class KeyHistory {
         lock.lock();
         try {
             while (true) {
-                if (from < floor) {
+                if (isUnknown(from)) {
                     return new KvChanges.Compacted(last, floor);
                 }
                 KvChanges.Changes found = collect(prefix, from, limit);
