@@ -32,6 +32,7 @@ class BeanCyclesIT {
             "Failover",
             "Heartbeat",
             "Checks",
+            "Jobs",
             "Packages");
     private static final Set<String> JGROUPS = Set.of("Channel", "Protocol");
 

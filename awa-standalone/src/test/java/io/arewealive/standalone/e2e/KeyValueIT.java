@@ -129,9 +129,12 @@ class KeyValueIT {
         run(0, 3, "kv", "lease", "revoke", lease);
         run(9, 2, "kv", "get", "bound");
         run(1, 2, "kv", "lease", "renew", lease);
-        String next = run(0, 1, "kv", "lease", "grant", "1s").out().strip();
-        assertTrue(Long.parseLong(next) > Long.parseLong(lease), next);
-        run(0, 1, "kv", "set", "brief", "v", "--lease", next);
+        // On a busy machine, the lease may expire between the two commands.
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            String next = run(0, 1, "kv", "lease", "grant", "1s").out().strip();
+            assertTrue(Long.parseLong(next) > Long.parseLong(lease), next);
+            run(0, 1, "kv", "set", "brief", "v", "--lease", next);
+        });
         await("the lease expires").atMost(TIMEOUT).until(() -> get(2, "brief").isEmpty());
     }
 
