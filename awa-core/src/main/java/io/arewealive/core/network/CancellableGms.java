@@ -1,5 +1,7 @@
 package io.arewealive.core.network;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -8,6 +10,7 @@ import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.logging.Log;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.GmsImpl;
 import org.jgroups.protocols.pbcast.JoinRsp;
@@ -31,6 +34,18 @@ final class CancellableGms extends GMS {
     void rejectDuplicates(DuplicateNodes others, Consumer<String> onRefusal) {
         duplicateNodes = Optional.of(others);
         rejectionListener = onRefusal;
+    }
+
+    /** Used by the roles of the protocol, which warn of each repeated attempt to join. AWA itself reports a node that cannot join. */
+    @Override
+    public Log getLog() {
+        return (Log) Proxy.newProxyInstance(
+                Log.class.getClassLoader(), new Class<?>[] {Log.class}, (proxy, method, arguments) -> {
+                    Method target = method.getName().equals("warn")
+                            ? Log.class.getMethod("debug", method.getParameterTypes())
+                            : method;
+                    return target.invoke(log, arguments);
+                });
     }
 
     /** Makes a join in progress end without a view. */

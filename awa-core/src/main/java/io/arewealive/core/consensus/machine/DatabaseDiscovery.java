@@ -95,7 +95,8 @@ final class DatabaseDiscovery {
             context.freshness.leasesLost(context.now.nanos());
         }
         if (permission != context.permission) {
-            fenced.ifPresent(this::log);
+            // A new epoch has log lines of its own.
+            fenced.filter(problem -> problem.severity() == Severity.CRITICAL).ifPresent(this::log);
             context.permission = permission;
             replication.updateCandidacy();
             context.changedNow();

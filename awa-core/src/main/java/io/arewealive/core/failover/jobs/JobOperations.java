@@ -63,8 +63,8 @@ public record JobOperations(JobSnapshot snapshot, Instant now) {
 
     private List<KvWrite> forget(JobEntry entry) {
         if (entry.lease().isPresent() || entry.jobOrDefault().nodes().stream().anyMatch(snapshot::isOnline)) {
-            throw new RejectedException("an instance still has or runs the job " + entry.name()
-                    + "; remove it from the application first, or pause it");
+            throw new RejectedException(
+                    "an instance still has or runs the job " + entry.name() + "; remove it from the application first");
         }
         return List.of(
                 delete(JobRecords.JOBS, entry.name(), entry.jobRevision()),
