@@ -154,8 +154,9 @@ class JobOperationsTest {
     }
 
     @Test
-    void formatOfRunsIsThatOfReleasedVersions() {
+    void formatsAreThoseOfReleasedVersions() {
         StoredTexts.assertUnchanged("scheduled-run", JobRecords.RUNS);
+        StoredTexts.assertUnchanged("job", JobRecords.JOBS);
     }
 
     private Problem problem() {
