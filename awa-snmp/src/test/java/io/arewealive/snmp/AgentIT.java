@@ -95,8 +95,8 @@ class AgentIT {
             // 18 scalars; 3 nodes with 13 columns, one of which is empty without maintenance, and some of which are
             // empty for the unknown
             // node; 30 changes, 1 event, 1 leadership without a problem, 1 package, 1 service, 1 instance, 1 action, 1
-            // check
-            assertEquals(18 + 3 * 12 - 5 + 30 * 9 + 7 + 6 + 9 + 12 + 9 + 8 + 8, oids.size());
+            // check, 1 job
+            assertEquals(18 + 3 * 12 - 5 + 30 * 9 + 7 + 6 + 9 + 12 + 9 + 8 + 8 + 8, oids.size());
         }
     }
 

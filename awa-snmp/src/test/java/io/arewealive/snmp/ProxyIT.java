@@ -55,14 +55,14 @@ class ProxyIT {
                 int ofTheLeadership = 6;
                 int ofThePackage = 9;
                 int ofTheService = 12;
-                int ofItsInstanceActionAndCheck = 9 + 8 + 8;
+                int ofInstanceActionCheckAndJob = 9 + 8 + 8 + 8;
                 assertEquals(
                         scalars
                                 + ofNodesAndOneChange
                                 + ofTheLeadership
                                 + ofThePackage
                                 + ofTheService
-                                + ofItsInstanceActionAndCheck,
+                                + ofInstanceActionCheckAndJob,
                         walked.size(),
                         walked::toString);
             } finally {
