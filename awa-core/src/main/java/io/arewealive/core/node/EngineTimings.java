@@ -1,5 +1,6 @@
 package io.arewealive.core.node;
 
+import io.arewealive.core.consensus.machine.SizeLimits;
 import io.arewealive.core.consensus.machine.Tuning;
 import io.arewealive.core.consensus.raft.RaftTiming;
 import io.arewealive.core.consensus.step.LivenessTiming;
@@ -19,7 +20,7 @@ final class EngineTimings {
     private EngineTimings() {}
 
     static Tuning tuning(AwaConfig config, Map<String, String> overruled) {
-        return new Tuning(liveness(config), raft(config), config.votersMax(), overruled);
+        return new Tuning(liveness(config), raft(config), config.votersMax(), SizeLimits.STANDARD, overruled);
     }
 
     private static LivenessTiming liveness(AwaConfig config) {

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine;
 
-import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.OfflineReason;
@@ -151,7 +150,8 @@ final class LargeClusterMonitoring {
 
     void tick() {
         boolean wasActive = isActive;
-        isActive = Math.max(context.liveness.nodes().size() + 1, context.view.size()) > Ring.MAX_SMALL_CLUSTER
+        isActive = Math.max(context.liveness.nodes().size() + 1, context.view.size())
+                        > context.tuning.sizes().fullMesh()
                 || viewSuspension.wasEverSuspended();
         if (!isActive && !wasActive && !OverloadBackoff.isActive(context)) {
             return;

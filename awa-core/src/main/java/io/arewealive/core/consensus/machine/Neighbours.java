@@ -111,7 +111,7 @@ final class Neighbours {
                 needsAll |= context.isKnownToLack(peer.id(), Protocol.NEIGHBOURS);
             }
         }
-        context.isLargeCluster = running > Ring.MAX_SMALL_CLUSTER && !needsAll;
+        context.isLargeCluster = running > context.tuning.sizes().fullMesh() && !needsAll;
     }
 
     /**

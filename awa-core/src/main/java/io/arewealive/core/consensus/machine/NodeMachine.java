@@ -4,6 +4,7 @@ import io.arewealive.core.consensus.liveness.FailureDetector;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftMachine;
+import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
@@ -194,6 +195,11 @@ public final class NodeMachine {
         databaseUpdates.tick();
         publisher.tick();
         return context.takeEffects();
+    }
+
+    /** Returns the state of Raft after the last step. */
+    public RaftView raft() {
+        return context.raft;
     }
 
     private void updateFreshness() {

@@ -110,7 +110,7 @@ public record NodeSetup(
         }
     }
 
-    NodeSetup renamed(NodeId id) {
+    public NodeSetup renamed(NodeId id) {
         var renamed = new Node(
                 id,
                 self.name(),

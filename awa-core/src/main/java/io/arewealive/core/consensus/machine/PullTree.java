@@ -121,7 +121,10 @@ final class PullTree {
         List<NodeId> voters = membership.voters().stream()
                 .filter(voter -> canServe(voter) && !current.leader().equals(Optional.of(voter)))
                 .toList();
-        return new Tiers(voters, observers.stream().map(Observer::id).toList());
+        return new Tiers(
+                voters,
+                observers.stream().map(Observer::id).toList(),
+                context.tuning.sizes().firstTier());
     }
 
     private boolean canServe(NodeId node) {

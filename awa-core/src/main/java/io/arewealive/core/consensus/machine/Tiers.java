@@ -18,8 +18,7 @@ import java.util.Set;
  * @param voters the voters that serve the first tier
  * @param observers the observers, beginning with those of the first tier
  */
-record Tiers(List<NodeId> voters, List<NodeId> observers) {
-    static final int FIRST_TIER = 20;
+record Tiers(List<NodeId> voters, List<NodeId> observers, int firstTierSize) {
 
     /** How many times as large as its predecessor each further tier is. */
     private static final int FAN_OUT = 4;
@@ -69,7 +68,7 @@ record Tiers(List<NodeId> voters, List<NodeId> observers) {
     }
 
     private Tier firstTier() {
-        return new Tier(voters, 0, FIRST_TIER);
+        return new Tier(voters, 0, firstTierSize);
     }
 
     private Tier next(Tier tier) {

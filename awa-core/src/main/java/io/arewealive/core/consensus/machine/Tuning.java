@@ -12,7 +12,8 @@ import java.util.Map;
  * @param votersMax the maximum number of voters
  * @param overruled settings whose value in the node's own configuration differs from the cluster: the effective value by key
  */
-public record Tuning(LivenessTiming liveness, RaftTiming raft, int votersMax, Map<String, String> overruled) {
+public record Tuning(
+        LivenessTiming liveness, RaftTiming raft, int votersMax, SizeLimits sizes, Map<String, String> overruled) {
 
     /** Copies the map. */
     public Tuning {

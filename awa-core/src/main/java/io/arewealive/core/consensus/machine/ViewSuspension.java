@@ -20,9 +20,6 @@ import java.util.Optional;
  * change it. Called from the node's loop only.
  */
 final class ViewSuspension {
-    /** The largest number of nodes that form a view. */
-    static final int MAX_VIEW_SIZE = 20;
-
     /** How long a view must be needed before it is resumed. A node that has just been upgraded appears with its former version for a moment. */
     private static final long RESUME_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -72,7 +69,7 @@ final class ViewSuspension {
                 return false;
             }
         }
-        return capable > MAX_VIEW_SIZE && !context.monitorsAllNodes;
+        return capable > context.tuning.sizes().view() && !context.monitorsAllNodes;
     }
 
     /** The log counts first, because the facts of a distant node may be those of its previous start. */

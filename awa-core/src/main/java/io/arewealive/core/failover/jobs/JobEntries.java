@@ -27,8 +27,12 @@ public record JobEntries(SortedMap<String, JobEntry> byName) {
         return records.derived(JobEntries.class, JobEntries::read).byName();
     }
 
-    /** @param quorum whether this node is up to date and records can be written */
-    static JobSnapshot snapshot(RecordSnapshot records, ClusterStatus status, boolean quorum) {
+    /**
+     * Returns the input of the rules.
+     *
+     * @param quorum whether this node is up to date and records can be written
+     */
+    public static JobSnapshot snapshot(RecordSnapshot records, ClusterStatus status, boolean quorum) {
         Map<NodeId, JobSnapshot.Member> nodes = new HashMap<>();
         for (NodeStatus node : status.nodes()) {
             NodeState state = node.id().equals(status.viewerId()) ? NodeState.ONLINE : node.state();

@@ -5,9 +5,11 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.records.ReplicatedRecords;
+import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -35,6 +37,13 @@ public record ControllerContext(
     /** Returns the time of the cluster: that of most nodes, so that a single wrong clock has no effect. */
     public Instant clusterTime() {
         return wall.get().plusMillis(MajorityClock.offsetMillis(snapshot.get().status()));
+    }
+
+    /** Submits a write, and waits for its outcome. */
+    Outcome write(KvWrite write, Duration timeout) {
+        var reply = new CompletableFuture<Outcome>();
+        store.submit(new Command.Write(write), timeout, reply::complete);
+        return reply.join();
     }
 
     ControllerContext withStore(Store other) {

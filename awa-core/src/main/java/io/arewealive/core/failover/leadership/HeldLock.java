@@ -11,8 +11,8 @@ import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,10 +48,14 @@ final class HeldLock implements ClusterLock {
     }
 
     /** Creates the key if it does not exist. The lock may be used only after this has succeeded. */
-    Outcome acquire(Duration atMost) {
-        Outcome outcome = bind(new KvWrite.All(List.of(new KvWrite.Grant(atMost), setAt(0))), untilNanos(atMost));
-        token = lease.number();
-        return outcome;
+    void acquire(Duration atMost, Consumer<Outcome> then) {
+        long untilNanos = untilNanos(atMost);
+        var write = new Command.Write(new KvWrite.All(List.of(new KvWrite.Grant(atMost), setAt(0))));
+        context.store().submit(write, WRITE_TIMEOUT, outcome -> {
+            bind(outcome, untilNanos);
+            token = lease.number();
+            then.accept(outcome);
+        });
     }
 
     @Override
@@ -74,7 +78,8 @@ final class HeldLock implements ClusterLock {
         if (!isHeld() || untilNanos - lease.untilNanos() <= 0) {
             return isHeld();
         }
-        Outcome outcome = bind(replacement, untilNanos);
+        Outcome outcome = context.write(replacement, WRITE_TIMEOUT);
+        bind(outcome, untilNanos);
         if (!outcome.isDone()) {
             String node = context.snapshot().get().status().viewer();
             LOG.warn("node={} lock {} not extended: {}", node, name, outcome.explain());
@@ -121,13 +126,9 @@ final class HeldLock implements ClusterLock {
         return context.nanos().getAsLong() + atMost.toNanos() / TENTHS * (TENTHS - 1);
     }
 
-    private Outcome bind(KvWrite write, long untilNanos) {
-        var reply = new CompletableFuture<Outcome>();
-        context.store().submit(new Command.Write(write), WRITE_TIMEOUT, reply::complete);
-        Outcome outcome = reply.join();
+    private void bind(Outcome outcome, long untilNanos) {
         if (outcome instanceof Outcome.Done done) {
             lease = new Lease(done.lease(), done.number(), untilNanos);
         }
-        return outcome;
     }
 }

@@ -470,7 +470,8 @@ public final class LeadershipController implements Failover, AutoCloseable {
             RecordSnapshot records = context.records().snapshot();
             LeadershipStates states = LeadershipStates.of(records);
             leaderships.setTiming(timing.apply(context.snapshot().get()));
-            ClusterSnapshot snapshot = snapshot(states, records.isComplete());
+            ClusterSnapshot snapshot =
+                    LeadershipStates.snapshot(records, context.snapshot().get());
             leadershipStates = snapshot.leadershipStates();
             leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
             afterDecisions.forEach(this::isolated);
@@ -508,18 +509,6 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
     private boolean isDone() {
         return closing && lockedTasks.isEmpty() && leaderships.isDone() && schedules.isDone() && lockWrites.get() == 0;
-    }
-
-    private ClusterSnapshot snapshot(LeadershipStates states, boolean isComplete) {
-        NodeSnapshot snapshot = context.snapshot().get();
-        var status = snapshot.status();
-        return new ClusterSnapshot(
-                status.viewerId(),
-                status.viewer(),
-                isComplete,
-                states.leaderships(),
-                ObservedNodes.of(status),
-                snapshot.joined() && status.quorum());
     }
 
     private void execute(Decision decision) {

@@ -1,6 +1,8 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.rules.Candidate;
+import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
@@ -11,6 +13,7 @@ import io.arewealive.core.records.RecordSnapshot.Replaced;
 import io.arewealive.core.records.StoredRecord;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvKeys;
+import io.arewealive.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +33,18 @@ public record LeadershipStates(SortedMap<String, LeadershipState> leaderships) {
     /** Returns the states in these records. */
     public static LeadershipStates of(RecordSnapshot records) {
         return records.derived(LeadershipStates.class, LeadershipStates::read);
+    }
+
+    /** Returns the input of the rules. */
+    public static ClusterSnapshot snapshot(RecordSnapshot records, NodeSnapshot node) {
+        ClusterStatus status = node.status();
+        return new ClusterSnapshot(
+                status.viewerId(),
+                status.viewer(),
+                records.isComplete(),
+                of(records).leaderships(),
+                ObservedNodes.of(status),
+                node.joined() && status.quorum());
     }
 
     private static LeadershipStates read(RecordSnapshot records) {

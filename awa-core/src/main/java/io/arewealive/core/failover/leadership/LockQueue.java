@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The place of one caller among those that wait for a lock: a record with a lease, in the order of revisions. It only provides fairness; the
@@ -70,9 +69,7 @@ final class LockQueue implements AutoCloseable {
     }
 
     private Outcome write(KvWrite write) {
-        var reply = new CompletableFuture<Outcome>();
-        context.store().submit(new Command.Write(write), RENEWAL, reply::complete);
-        return reply.join();
+        return context.write(write, RENEWAL);
     }
 
     @Override

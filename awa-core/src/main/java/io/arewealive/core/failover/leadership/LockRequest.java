@@ -11,6 +11,7 @@ import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -91,7 +92,9 @@ record LockRequest(ControllerContext context, String name, Duration atMost) {
         KvValue holder = LeadershipRecords.LOCKS.write(new LockHolder(
                 status.viewerId(), status.viewer(), context.wall().get()));
         var lock = new HeldLock(context, name, holder);
-        Outcome outcome = lock.acquire(atMost);
+        var reply = new CompletableFuture<Outcome>();
+        lock.acquire(atMost, reply::complete);
+        Outcome outcome = reply.join();
         if (outcome.isDone()) {
             return new LockAttempt.Acquired(lock);
         }

@@ -8,7 +8,6 @@ import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 
 /** A task under a lock, which the thread of the controller renews meanwhile. Thread-safe. */
 final class LockedTask {
@@ -47,9 +46,7 @@ final class LockedTask {
                 return true;
             }
         }
-        var reply = new CompletableFuture<Outcome>();
-        context.store().submit(new Command.Write(new KvWrite.Renew(token)), WRITE_TIMEOUT, reply::complete);
-        Outcome outcome = reply.join();
+        Outcome outcome = context.write(new KvWrite.Renew(token), WRITE_TIMEOUT);
         synchronized (this) {
             answered(outcome, sentNanos);
             return outcome.isDone() && lease.isCertainAt(context.nanos().getAsLong());

@@ -2,14 +2,12 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.IpPrefix;
-import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.leadership.Successors;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import io.arewealive.failover.PackageStatus;
-import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -133,11 +131,7 @@ public final class PackageController implements AutoCloseable {
     }
 
     private PackagesSnapshot snapshot() {
-        ControllerContext node = context.node();
-        NodeSnapshot snapshot = node.snapshot().get();
-        Map<NodeId, Long> reporters = new HashMap<>(snapshot.packageHosts());
-        reporters.put(snapshot.status().viewerId(), node.incarnation());
-        return PackagesSnapshot.read(node.records().snapshot(), snapshot.status(), reporters, node.clusterTime());
+        return PackagesSnapshot.read(context.node());
     }
 
     private void update(PackagesSnapshot packages) {

@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeEdit;

@@ -1,8 +1,9 @@
 package io.arewealive.core.consensus.machine;
 
-import static io.arewealive.core.consensus.machine.LocalCluster.node;
+import static io.arewealive.core.simulation.LocalCluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import java.time.Duration;

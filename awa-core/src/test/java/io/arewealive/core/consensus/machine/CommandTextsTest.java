@@ -12,6 +12,7 @@ import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.List;

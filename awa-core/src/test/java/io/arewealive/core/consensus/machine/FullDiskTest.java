@@ -1,6 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
-import static io.arewealive.core.consensus.machine.LocalCluster.node;
+import static io.arewealive.core.simulation.LocalCluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,6 +10,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;

@@ -5,6 +5,7 @@ import static io.arewealive.status.NodeState.ONLINE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.arewealive.core.simulation.LocalCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.List;

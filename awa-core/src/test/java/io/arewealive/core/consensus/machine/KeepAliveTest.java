@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.simulation.LocalCluster;
+import io.arewealive.core.simulation.SimTieBreaker;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;

@@ -11,6 +11,7 @@ import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvValue;

@@ -2,8 +2,7 @@ package io.arewealive.core.consensus.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.consensus.raft.RaftTiming;
-import io.arewealive.core.consensus.step.LivenessTiming;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.node.NodeId;
@@ -25,21 +24,6 @@ import java.util.stream.IntStream;
 
 /** A {@link LocalCluster} of many nodes with the timing of the default profile. The numbers of the nodes are their order on the ring. */
 final class LargeCluster {
-    private static final LivenessTiming LIVENESS =
-            new LivenessTiming(Duration.ofMillis(200), Duration.ofMillis(600), Duration.ofMillis(150));
-    private static final RaftTiming RAFT = new RaftTiming(
-            Duration.ofMillis(190),
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(2),
-            Duration.ofMillis(20),
-            Duration.ofMillis(70),
-            Duration.ofMillis(500),
-            256 * 1024,
-            16,
-            8_192,
-            1 << 24,
-            100);
-
     final LocalCluster local;
     final int size;
 
@@ -47,9 +31,7 @@ final class LargeCluster {
     LargeCluster(int size, long seed) {
         this.size = size;
         local = new LocalCluster(seed);
-        local.liveness = LIVENESS;
-        local.raft = RAFT;
-        local.keepsOrder = true;
+        local.useDefaultProfile(256 * 1024);
         List<Integer> voters = List.of(1, 1 + size / 3, 1 + 2 * size / 3);
         voters.forEach(number -> local.start(number, number == 1));
         local.runUntil(
@@ -62,7 +44,7 @@ final class LargeCluster {
         local.together(() -> allExcept(voters).forEach(number -> local.start(number, false)));
         await(Duration.ofSeconds(20), all(), all(), NodeState.ONLINE);
         local.run(Duration.ofSeconds(6));
-        if (size > ViewSuspension.MAX_VIEW_SIZE) {
+        if (size > SizeLimits.STANDARD.view()) {
             local.run(Duration.ofSeconds(4));
             local.releaseIdleConnections(Duration.ofSeconds(3));
         }

@@ -11,6 +11,8 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.LivenessTiming;
+import io.arewealive.core.simulation.LocalCluster;
+import io.arewealive.core.simulation.SimHost;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -544,7 +546,7 @@ class LargeClusterTest {
         cluster.local.together(() -> cluster.all().forEach(cluster.local::kill));
         cluster.local.together(() -> running.forEach(number -> cluster.local.boot(cluster.local.host(number))));
 
-        cluster.await(Duration.ofSeconds(size > ViewSuspension.MAX_VIEW_SIZE ? 7 : 5), running, missing, OFFLINE);
+        cluster.await(Duration.ofSeconds(size > SizeLimits.STANDARD.view() ? 7 : 5), running, missing, OFFLINE);
         cluster.assertShown(running, running, ONLINE);
     }
 

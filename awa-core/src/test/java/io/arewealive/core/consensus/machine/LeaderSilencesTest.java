@@ -1,6 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
-import static io.arewealive.core.consensus.machine.LocalCluster.id;
+import static io.arewealive.core.simulation.LocalCluster.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.consensus.liveness.FailureDetector;
@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.step.LeaseMessage.LeaderSilence;
 import io.arewealive.core.consensus.step.Now;
+import io.arewealive.core.simulation.LocalCluster;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -5,6 +5,8 @@ import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
+import io.arewealive.core.simulation.SimHost;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;

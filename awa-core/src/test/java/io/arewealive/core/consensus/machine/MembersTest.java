@@ -1,8 +1,8 @@
 package io.arewealive.core.consensus.machine;
 
-import static io.arewealive.core.consensus.machine.LocalCluster.id;
-import static io.arewealive.core.consensus.machine.LocalCluster.node;
-import static io.arewealive.core.consensus.machine.LocalCluster.witness;
+import static io.arewealive.core.simulation.LocalCluster.id;
+import static io.arewealive.core.simulation.LocalCluster.node;
+import static io.arewealive.core.simulation.LocalCluster.witness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +14,7 @@ import io.arewealive.command.Outcome.Refused;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;

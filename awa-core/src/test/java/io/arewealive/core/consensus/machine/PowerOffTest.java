@@ -9,6 +9,8 @@ import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.simulation.LocalCluster;
+import io.arewealive.core.simulation.SimHost;
 import io.arewealive.core.storage.log.MemoryDisk;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;

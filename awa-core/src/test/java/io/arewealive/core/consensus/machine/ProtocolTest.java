@@ -26,6 +26,7 @@ import io.arewealive.core.consensus.step.MessageCodec;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.ChangeHash;

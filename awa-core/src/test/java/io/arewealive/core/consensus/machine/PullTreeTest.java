@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.event.EventType;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
@@ -39,7 +40,7 @@ class PullTreeTest {
                 observers().stream().collect(Collectors.groupingBy(this::upstreamOf, Collectors.counting()));
 
         assertFalse(served.containsKey(local.leader()), served::toString);
-        assertEquals(SIZE - 3 - Tiers.FIRST_TIER, secondTier().size(), served::toString);
+        assertEquals(SIZE - 3 - SizeLimits.STANDARD.firstTier(), secondTier().size(), served::toString);
         secondTier().forEach(leaf -> assertTrue(cluster.voters().contains(upstreamOf(upstreamOf(leaf)))));
     }
 

@@ -1,7 +1,7 @@
 package io.arewealive.core.consensus.machine;
 
-import static io.arewealive.core.consensus.machine.LocalCluster.id;
-import static io.arewealive.core.consensus.machine.LocalCluster.node;
+import static io.arewealive.core.simulation.LocalCluster.id;
+import static io.arewealive.core.simulation.LocalCluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,6 +15,7 @@ import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.RestoredState;
 import io.arewealive.core.consensus.step.CapturedState;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Reading;

@@ -15,6 +15,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.state.RecentCommands;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;

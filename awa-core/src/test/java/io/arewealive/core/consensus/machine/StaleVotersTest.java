@@ -1,6 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
-import static io.arewealive.core.consensus.machine.LocalCluster.node;
+import static io.arewealive.core.simulation.LocalCluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -16,6 +16,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.core.storage.log.MemoryDisk;
 import io.arewealive.kv.Reading;
 import io.arewealive.status.Problem;

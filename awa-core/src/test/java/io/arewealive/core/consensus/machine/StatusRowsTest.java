@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeEdit;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
+import io.arewealive.core.simulation.SimHost;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.List;

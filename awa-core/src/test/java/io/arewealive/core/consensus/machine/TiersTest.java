@@ -24,7 +24,7 @@ class TiersTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 20, 21, 100, 101, 420, 1_000})
     void noObserverServesMoreThanFiveAndAllPullFromEarlierNodes(int size) {
-        var tiers = new Tiers(voters, ids(size));
+        var tiers = new Tiers(voters, ids(size), 20);
         Map<NodeId, Integer> loads = new HashMap<>();
         Set<NodeId> earlier = new HashSet<>(voters);
 
@@ -43,8 +43,8 @@ class TiersTest {
     @ValueSource(ints = {0, 19, 20, 99, 100, 300})
     void newObserverMovesNobodyAndKeepsItsUpstreamNodesOnceItIsListed(int size) {
         List<NodeId> observers = ids(size + 1);
-        var before = new Tiers(voters, observers.subList(0, size));
-        var after = new Tiers(voters, observers);
+        var before = new Tiers(voters, observers.subList(0, size), 20);
+        var after = new Tiers(voters, observers, 20);
 
         observers.forEach(observer -> assertEquals(before.upstreamsOf(observer), after.upstreamsOf(observer)));
     }
@@ -53,14 +53,14 @@ class TiersTest {
     @ParameterizedTest
     @ValueSource(ints = {47, 97, 297})
     void lossOfAnObserverMovesFewOthers(int size) {
-        var before = new Tiers(voters, ids(size));
+        var before = new Tiers(voters, ids(size), 20);
         Map<NodeId, List<NodeId>> assigned = allUpstreams(before);
         int moves = 0;
 
         for (NodeId lost : before.observers()) {
             List<NodeId> remaining = new ArrayList<>(before.observers());
             remaining.remove(lost);
-            moves += (int) allUpstreams(new Tiers(voters, remaining)).entrySet().stream()
+            moves += (int) allUpstreams(new Tiers(voters, remaining, 20)).entrySet().stream()
                     .filter(each -> !each.getValue()
                             .get(0)
                             .equals(assigned.get(each.getKey()).get(0)))
@@ -72,7 +72,7 @@ class TiersTest {
 
     @Test
     void leaderFindsTheSameUpstreamNodesAsTheObservers() {
-        var tiers = new Tiers(voters, ids(150));
+        var tiers = new Tiers(voters, ids(150), 20);
         Set<NodeId> lost = Set.of(
                 voters.get(0), tiers.observers().get(3), tiers.observers().get(40));
         Map<NodeId, List<NodeId>> expected = new HashMap<>();
@@ -84,7 +84,7 @@ class TiersTest {
 
     @Test
     void firstTierHasNoUpstreamNodeIfNoVoterServes() {
-        var tiers = new Tiers(List.of(), ids(3));
+        var tiers = new Tiers(List.of(), ids(3), 20);
 
         assertEquals(List.of(), tiers.upstreamsOf(tiers.observers().get(2)));
         assertEquals(Map.of(), allUpstreams(tiers));

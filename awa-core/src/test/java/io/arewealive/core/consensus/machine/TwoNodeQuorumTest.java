@@ -1,7 +1,7 @@
 package io.arewealive.core.consensus.machine;
 
-import static io.arewealive.core.consensus.machine.LocalCluster.id;
-import static io.arewealive.core.consensus.machine.LocalCluster.node;
+import static io.arewealive.core.simulation.LocalCluster.id;
+import static io.arewealive.core.simulation.LocalCluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,6 +11,8 @@ import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
+import io.arewealive.core.simulation.LocalCluster;
+import io.arewealive.core.simulation.SimTieBreaker;
 import io.arewealive.core.storage.log.MemoryDisk;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.nodetable.TableEdit;
+import io.arewealive.core.simulation.LocalCluster;
+import io.arewealive.core.simulation.SimHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package io.arewealive.core.consensus.machine;
 
-import static io.arewealive.core.consensus.machine.LocalCluster.id;
-import static io.arewealive.core.consensus.machine.LocalCluster.node;
-import static io.arewealive.core.consensus.machine.LocalCluster.witness;
+import static io.arewealive.core.simulation.LocalCluster.id;
+import static io.arewealive.core.simulation.LocalCluster.node;
+import static io.arewealive.core.simulation.LocalCluster.witness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -13,6 +13,7 @@ import io.arewealive.command.Outcome;
 import io.arewealive.command.Outcome.Done;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeEdit;

@@ -1,9 +1,9 @@
 package io.arewealive.core.consensus.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaCompiler;
@@ -35,7 +36,6 @@ public final class PlantedBug {
     private static final Path SOURCES =
             Path.of(System.getProperty("basedir", "."), "src", "main", "java", "io", "arewealive", "core");
     private static final String CORE = "io.arewealive.core.";
-    private static final String RAFT = "consensus/raft";
 
     private final String name;
     private final Map<String, String> sources = new TreeMap<>();
@@ -53,10 +53,10 @@ public final class PlantedBug {
     /**
      * Replaces a fragment that must occur exactly once.
      *
-     * @param where a class of {@code consensus/raft}, or package and class, such as {@code consensus/machine/LinearReads}
+     * @param className the simple name of a class of the core
      */
-    public PlantedBug in(String where, String fragment, String replacement) {
-        String type = where.contains("/") ? where : RAFT + "/" + where;
+    public PlantedBug in(String className, String fragment, String replacement) {
+        String type = find(className);
         String source = sources.computeIfAbsent(type, PlantedBug::read);
         assertEquals(
                 2, source.split(java.util.regex.Pattern.quote(fragment), -1).length, "in " + type + ": " + fragment);
@@ -92,9 +92,18 @@ public final class PlantedBug {
                 loader.loadClass(CORE + runner).getConstructor().newInstance();
     }
 
-    /** Fails if the changed sources do not compile. */
-    public void requireCompilable() {
-        assertFalse(compile().isEmpty());
+    private static String find(String className) {
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            Path file = files.filter(each -> each.endsWith(className + ".java"))
+                    .findFirst()
+                    .orElseThrow();
+            return SOURCES.relativize(file)
+                    .toString()
+                    .replace(File.separatorChar, '/')
+                    .replace(".java", "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String read(String type) {

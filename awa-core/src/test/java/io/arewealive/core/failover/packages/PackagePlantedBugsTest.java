@@ -73,7 +73,7 @@ class PackagePlantedBugsTest {
     }
 
     private static Arguments bug(String name, String violation, String type, String fragment, String replacement) {
-        return Arguments.of(PlantedBug.named(name).in("failover/packages/" + type, fragment, replacement), violation);
+        return Arguments.of(PlantedBug.named(name).in(type, fragment, replacement), violation);
     }
 
     /** Creating a bug fails if its fragment has changed, which must not go unnoticed until the long test runs. */

@@ -76,9 +76,13 @@ final class SimCluster {
     private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
 
     SimCluster(long seed, Fence fence) {
+        this(seed, fence, 3);
+    }
+
+    SimCluster(long seed, Fence fence, int size) {
         this.random = new SplittableRandom(seed);
         this.fence = fence;
-        for (int number = 1; number <= 3; number++) {
+        for (int number = 1; number <= size; number++) {
             add("n" + number, new NodeId(new UUID(0, number)));
         }
     }

@@ -15,6 +15,7 @@ import io.arewealive.core.failover.rules.Decision;
 import io.arewealive.core.failover.rules.LeadershipRules;
 import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.records.RecordCache;
+import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.node.NodeId;
@@ -35,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A simulated server process. It executes the decisions of the real rules, as {@link PackageExecutor} does. */
-final class SimServer implements LocalNode {
+class SimServer implements LocalNode {
     private static final String LEADERSHIP = PackageStatus.LEADERSHIP_PREFIX + NAME;
 
     final PackageMachine machine = new PackageMachine(NAME);
@@ -70,23 +71,28 @@ final class SimServer implements LocalNode {
         nextChange = cluster.changes.size();
     }
 
-    void tick() {
+    /** Returns what this node knows now. */
+    PackagesSnapshot read() {
         if (host.isInContact() && cluster.random.nextInt(8) > 0) {
             cluster.changes.subList(nextChange, cluster.changes.size()).forEach(records::changed);
             nextChange = cluster.changes.size();
         }
+
+        Map<NodeId, Long> reporters = new HashMap<>();
+        cluster.members().forEach(each -> reporters.put(each.id, each.incarnation()));
+        reporters.put(host.id, host.incarnation());
+        return PackagesSnapshot.read(records.snapshot(), cluster.status(host), reporters, cluster.wall());
+    }
+
+    void tick() {
+        PackagesSnapshot packages = read();
         for (int waiting = inbox.size(); waiting > 0; waiting--) {
             inbox.remove().run();
         }
         if (!supervisor.isAlive()) {
             supervisor = new SimSupervisor(host, this);
         }
-        ClusterStatus status = cluster.status(host);
-        elect(status);
-        Map<NodeId, Long> reporters = new HashMap<>();
-        cluster.members().forEach(each -> reporters.put(each.id, each.incarnation()));
-        reporters.put(host.id, host.incarnation());
-        var packages = PackagesSnapshot.read(records.snapshot(), status, reporters, cluster.wall());
+        elect(packages.status(), packages.records());
         machine.decide(
                         new PackageRules(packages, new PackageRelations(packages.definitions()), any -> true),
                         this,
@@ -104,18 +110,13 @@ final class SimServer implements LocalNode {
         }
     }
 
-    private void elect(ClusterStatus status) {
+    private void elect(ClusterStatus status, RecordSnapshot known) {
         Map<NodeId, ObservedNode> nodes = new TreeMap<>();
         status.nodes()
                 .forEach(row -> nodes.put(
                         row.id(), new ObservedNode(row.name(), row.state() == NodeState.ONLINE, false, false)));
         var snapshot = new ClusterSnapshot(
-                host.id,
-                host.name,
-                true,
-                LeadershipStates.of(records.snapshot()).leaderships(),
-                nodes,
-                status.quorum());
+                host.id, host.name, true, LeadershipStates.of(known).leaderships(), nodes, status.quorum());
         for (Decision decision : leaderships.decide(snapshot, cluster.now, cluster.wall())) {
             if (decision instanceof Decision.Lead now) {
                 lead = Optional.of(now);
@@ -131,7 +132,7 @@ final class SimServer implements LocalNode {
     }
 
     /** A write may arrive after its outcome was reported as unknown, and after the end of its sender. */
-    private void send(Command command, Consumer<Outcome> then) {
+    void send(Command command, Consumer<Outcome> then) {
         boolean isSent = host.isInContact();
         boolean isLate = cluster.random.nextInt(60) == 0;
         Outcome unknown = new Outcome.Unknown(CommandId.madeAt(0), "no answer");

@@ -3,6 +3,7 @@ package io.arewealive.samples.benchmarks;
 import io.arewealive.command.CommandId;
 import io.arewealive.core.consensus.machine.NodeMachine;
 import io.arewealive.core.consensus.machine.NodeSetup;
+import io.arewealive.core.consensus.machine.SizeLimits;
 import io.arewealive.core.consensus.machine.Tuning;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
@@ -124,7 +125,7 @@ public class JmhNodeMachineBenchmark {
         var row = JmhNodeTableBenchmark.row(100);
         var me = new Node(self, "self", "127.0.0.1", 7800, row.lifetime(), row.votes(), false, true, false);
         var liveness = new LivenessTiming(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ofMillis(150));
-        var tuning = new Tuning(liveness, timing(), 3, Map.of());
+        var tuning = new Tuning(liveness, timing(), 3, SizeLimits.STANDARD, Map.of());
         return new NodeSetup(
                 me,
                 "jmh",

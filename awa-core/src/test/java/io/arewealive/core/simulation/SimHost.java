@@ -1,8 +1,11 @@
-package io.arewealive.core.consensus.machine;
+package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.machine.NodeMachine;
+import io.arewealive.core.consensus.machine.NodeSetup;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
+import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
@@ -25,63 +28,63 @@ import java.util.Set;
 import java.util.UUID;
 
 /** A host with a disk, which keeps its content when the process ends. */
-final class SimHost {
-    NodeId id;
+public final class SimHost {
+    public NodeId id;
     BootstrapPromise promise = BootstrapPromise.NONE;
     boolean replace;
     /** How long the node waits for contact before it bootstraps the cluster, if it is configured as the first one. */
     Optional<NodeSetup.FirstWait> first = Optional.empty();
 
-    boolean outdated;
-    long committedIndex;
-    Disk disk;
-    Epoch epoch = Epoch.FIRST;
-    final List<Disk> setAside = new ArrayList<>();
-    Node self;
-    Optional<UUID> clusterId = Optional.empty();
-    IncarnationHistory starts = IncarnationHistory.NONE;
+    public boolean outdated;
+    public long committedIndex;
+    public Disk disk;
+    public Epoch epoch = Epoch.FIRST;
+    public final List<Disk> setAside = new ArrayList<>();
+    public Node self;
+    public Optional<UUID> clusterId = Optional.empty();
+    public IncarnationHistory starts = IncarnationHistory.NONE;
     /** Whether the node reports its previous starts. Earlier versions of AWA do not. */
-    boolean reportsStarts = true;
+    public boolean reportsStarts = true;
 
     /** The protocol version that the node reports. Before {@link Protocol#NEIGHBOURS}, it sends its heartbeats to all nodes. */
-    int protocol = Protocol.VERSION;
+    public int protocol = Protocol.VERSION;
 
     Optional<NodeMachine> machine = Optional.empty();
-    Optional<FileLog> log = Optional.empty();
-    Optional<NodeSnapshot> published = Optional.empty();
-    final List<Event> events = new ArrayList<>();
-    Set<NodeId> lostNodes = Set.of();
-    boolean isViewSuspended;
-    final List<String> logLines = new ArrayList<>();
+    public Optional<FileLog> log = Optional.empty();
+    public Optional<NodeSnapshot> published = Optional.empty();
+    public final List<Event> events = new ArrayList<>();
+    public Set<NodeId> lostNodes = Set.of();
+    public boolean isViewSuspended;
+    public final List<String> logLines = new ArrayList<>();
     /** The versions of the node table that were written to the database. */
-    final List<Long> storedVersions = new ArrayList<>();
+    public final List<Long> storedVersions = new ArrayList<>();
 
     /** The record of the tie-breaker with the highest number that this node has seen. It outlives the process. */
     Optional<TieBreakerRecord> seenRecord = Optional.empty();
 
-    final Map<Long, Object> answers = new HashMap<>();
-    final List<KvChange> keyChanges = new ArrayList<>();
+    public final Map<Long, Object> answers = new HashMap<>();
+    public final List<KvChange> keyChanges = new ArrayList<>();
     long nextStepNanos;
-    boolean frozen;
+    public boolean frozen;
     boolean diskFull;
-    boolean fullForSnapshots;
+    public boolean fullForSnapshots;
     final List<Effect> stalledEffects = new ArrayList<>();
     final List<Input> mailbox = new ArrayList<>();
-    long stepCount;
-    long messageCount;
+    public long stepCount;
+    public long messageCount;
 
     /** The number of writes to the log. */
-    long writeCount;
+    public long writeCount;
 
     /** The nodes from which this one has pulled, in order and without immediate repetitions. */
-    final List<NodeId> pulledFrom = new ArrayList<>();
+    public final List<NodeId> pulledFrom = new ArrayList<>();
 
-    long snapshotCount;
-    boolean diskHangs;
+    public long snapshotCount;
+    public boolean diskHangs;
     /** The database accepts writes but never confirms them. */
-    boolean storeHangs;
+    public boolean storeHangs;
     /** The size of the largest key-value store that the heap can hold, in bytes. */
-    long storeCapacity = Long.MAX_VALUE;
+    public long storeCapacity = Long.MAX_VALUE;
 
     boolean diskSilent;
     boolean diskFailed;
@@ -90,7 +93,16 @@ final class SimHost {
     long syncAt = Long.MAX_VALUE;
 
     /** The offset of this host's wall clock from the other hosts. */
-    long clockMillis;
+    public long clockMillis;
+
+    /** By how many millionths the monotonic clock runs too fast. */
+    int driftPpm;
+
+    /** Whether the host has gone without closing its connections, and refuses none. */
+    public boolean isOff;
+
+    boolean runsPackages;
+    long diskBusyUntil;
 
     /** When each request was answered. */
     final Map<Long, Long> answeredAt = new HashMap<>();
@@ -106,17 +118,38 @@ final class SimHost {
         answeredAt.put(token, at);
     }
 
-    void seenRecord(TieBreakerRecord record) {
+    public void seenRecord(TieBreakerRecord record) {
         if (seenRecord.filter(it -> it.number() >= record.number()).isEmpty()) {
             seenRecord = Optional.of(record);
         }
     }
 
-    boolean isUp() {
+    public boolean isUp() {
         return machine.isPresent();
     }
 
-    NodeSnapshot snapshot() {
+    public NodeSnapshot snapshot() {
         return published.orElseThrow();
+    }
+
+    int number() {
+        return (int) id.value().getLeastSignificantBits();
+    }
+
+    RaftView raft() {
+        return machine.orElseThrow().raft();
+    }
+
+    long ownNanos(long trueNanos) {
+        return trueNanos + trueNanos * driftPpm / 1_000_000;
+    }
+
+    long trueNanos(long ownNanos) {
+        return driftPpm == 0 ? ownNanos : (long) (ownNanos / (1 + driftPpm / 1e6) + 3);
+    }
+
+    @Override
+    public String toString() {
+        return "n" + number();
     }
 }

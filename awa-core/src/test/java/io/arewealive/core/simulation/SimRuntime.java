@@ -1,8 +1,7 @@
-package io.arewealive.core.consensus.machine;
+package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
-import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftMessage;
 import io.arewealive.core.consensus.raft.RecoveredState;
@@ -11,7 +10,6 @@ import io.arewealive.core.consensus.state.OfflineLogSurvey;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
-import io.arewealive.core.consensus.step.TieBreakerAnswer;
 import io.arewealive.core.failover.jobs.LastRecovery;
 import io.arewealive.core.storage.log.LogFailedException;
 import io.arewealive.core.storage.log.LogStalledException;
@@ -45,7 +43,9 @@ final class SimRuntime {
             executeNow(host, effect);
         } else {
             if (host.pendingWrites.isEmpty()) {
-                host.syncAt = cluster.nanos() + cluster.syncNanos / 2 + random.nextLong(cluster.syncNanos);
+                host.syncAt = Math.max(cluster.nanos(), host.diskBusyUntil)
+                        + cluster.syncNanos / 2
+                        + random.nextLong(cluster.syncNanos);
             }
             host.pendingWrites.add(effect);
         }
@@ -71,7 +71,7 @@ final class SimRuntime {
                 host.diskFailed = true;
                 cluster.post(host.id, new Input.PersistFailed(String.valueOf(e.getMessage())));
             } catch (SimDisk.Crash e) {
-                cluster.kill(Integer.parseInt(host.self.name().substring(1)));
+                cluster.kill(host.number());
                 ((SimDisk) host.disk).crash();
                 return;
             }
@@ -136,7 +136,13 @@ final class SimRuntime {
                     .forEach(id -> cluster.send(host, id, broadcast.message()));
         } else if (effect instanceof Effect.Dial dial) {
             SimHost target = cluster.hosts.get(dial.node());
-            if (target != null && !target.isUp() && cluster.connected(host.id, dial.node())) {
+            boolean listens =
+                    cluster.hosts.values().stream().anyMatch(any -> any.isUp() && any.self.port() == dial.port());
+            if (target != null
+                    && !target.isUp()
+                    && !target.isOff
+                    && !listens
+                    && cluster.connected(host.id, dial.node())) {
                 cluster.post(host.id, new Input.DialRefused(dial.node()));
             }
         } else if (effect instanceof Effect.NewEpoch begun) {
@@ -147,7 +153,7 @@ final class SimRuntime {
             host.log = Optional.of(LocalCluster.open(host));
             cluster.post(host.id, new Input.EpochBegun(begun.epoch()));
         } else if (effect instanceof Effect.QueryTieBreaker query) {
-            queryTieBreaker(host, cluster.witness.orElseThrow(), query);
+            cluster.witness.orElseThrow().request(cluster, host, query);
         } else if (effect instanceof Effect.QueryDiscovery query) {
             cluster.database.orElseThrow().request(host, query);
         } else if (effect instanceof Effect.FormCluster form) {
@@ -213,35 +219,6 @@ final class SimRuntime {
         }
     }
 
-    /**
-     * Sends a request to the tie-breaker. It arrives after a delay, only after the timeout of the node, or never; the response may be lost,
-     * too.
-     */
-    private void queryTieBreaker(SimHost host, SimTieBreaker tieBreaker, Effect.QueryTieBreaker query) {
-        SimTieBreaker.Delivery delivery = tieBreaker.nextDelivery();
-        if (delivery != SimTieBreaker.Delivery.DELIVERED) {
-            answer(host, query, new TieBreakerAnswer.Failed("no answer"), SimTieBreaker.TIMEOUT_NANOS);
-        }
-        if (delivery == SimTieBreaker.Delivery.LOST) {
-            return;
-        }
-        IncarnationHistory sender = host.starts;
-        cluster.after(
-                delivery == SimTieBreaker.Delivery.DELAYED ? tieBreaker.lateNanos() : tieBreaker.delayNanos(), () -> {
-                    TieBreakerAnswer answer = tieBreaker.answer(host, query.newRecord());
-                    if (delivery == SimTieBreaker.Delivery.DELIVERED && host.isUp() && host.starts.equals(sender)) {
-                        if (answer instanceof TieBreakerAnswer.Written) {
-                            host.seenRecord(query.newRecord().orElseThrow());
-                        }
-                        answer(host, query, answer, 1_000);
-                    }
-                });
-    }
-
-    private void answer(SimHost host, Effect.QueryTieBreaker query, TieBreakerAnswer answer, long afterNanos) {
-        cluster.postAfter(afterNanos, host.id, new Input.TieBreakerAnswered(query.request(), answer));
-    }
-
     /** Does not retry if the disk is full, as the real log writer: the state machine requests a newer snapshot later. */
     private void save(SimHost host, Effect.SaveSnapshot save) {
         try {
@@ -260,7 +237,8 @@ final class SimRuntime {
                         host.id,
                         formed,
                         Map.of(),
-                        LastRecovery.write(Instant.EPOCH),
+                        LastRecovery.write(
+                                Instant.ofEpochMilli(cluster.now(host).wallMillis())),
                         cluster.now(host).wallMillis());
         host.setAside.add(host.disk);
         host.disk = cluster.disks.get();

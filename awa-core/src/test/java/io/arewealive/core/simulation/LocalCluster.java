@@ -1,8 +1,12 @@
-package io.arewealive.core.consensus.machine;
+package io.arewealive.core.simulation;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
+import io.arewealive.core.consensus.machine.NodeMachine;
+import io.arewealive.core.consensus.machine.NodeSetup;
+import io.arewealive.core.consensus.machine.SizeLimits;
+import io.arewealive.core.consensus.machine.Tuning;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
@@ -49,8 +53,8 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -59,12 +63,12 @@ import java.util.function.Supplier;
  * Runs several nodes on one thread with virtual time. The state machines and the log code are the real ones; the disks are in memory,
  * connections can be cut, and processes can be killed and restarted.
  */
-final class LocalCluster {
+public final class LocalCluster {
 
-    static final UUID CLUSTER = new UUID(42, 42);
-    static final LivenessTiming LIVENESS =
+    public static final UUID CLUSTER = new UUID(42, 42);
+    public static final LivenessTiming LIVENESS =
             new LivenessTiming(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ofMillis(150));
-    static final RaftTiming RAFT = new RaftTiming(
+    public static final RaftTiming RAFT = new RaftTiming(
             Duration.ofMillis(100),
             Duration.ofMillis(700),
             Duration.ofMillis(1_400),
@@ -85,19 +89,19 @@ final class LocalCluster {
 
     private static final UUID NO_CLUSTER = new UUID(0, 0);
 
-    final Map<NodeId, SimHost> hosts = new LinkedHashMap<>();
+    public final Map<NodeId, SimHost> hosts = new LinkedHashMap<>();
     private final Set<Link> cuts = new HashSet<>();
 
     /** The connections, in both directions, with the time of their last use. One exists as soon as either node has sent a message to the other. */
     private final Map<Link, Long> connections = new HashMap<>();
 
     /** Whether changes of the network lead to no new views. */
-    boolean postponesViews;
+    public boolean postponesViews;
 
     private boolean awaitsViews;
 
     /** How long the handshake of a new connection takes at most. Needs {@link #keepsOrder}. */
-    Duration maxHandshake = Duration.ZERO;
+    public Duration maxHandshake = Duration.ZERO;
 
     /** The inputs that have arrived at frozen hosts. */
     private final Map<SimHost, List<QueuedInput>> unread = new LinkedHashMap<>();
@@ -113,27 +117,27 @@ final class LocalCluster {
     private long nanos = 1;
     private long lastNumber;
     private long lastToken;
-    NodeSetup.Snapshots snapshots = NodeSetup.Snapshots.every(1_000);
+    public NodeSetup.Snapshots snapshots = NodeSetup.Snapshots.every(1_000);
     /** The offset of the wall clocks of all hosts. It begins with 1 ms, because a wall-clock time of 0 means "never". */
-    long clockMillis = 1;
+    public long clockMillis = 1;
 
     /** The configured nodes that bootstrap the cluster together; empty if a single node does. */
-    List<String> bootstrapMembers = List.of();
+    public List<String> bootstrapMembers = List.of();
 
     /** The percentage of messages that are lost. */
-    int lossPercent;
+    public int lossPercent;
 
     /** The percentage of messages that are delayed. They also delay the later ones on the same connection. */
     int slowPercent;
 
     /** Whether the messages of a connection stay in order even if none is delayed. */
-    boolean keepsOrder;
+    public boolean keepsOrder;
 
     /** The time that a disk needs for a write. Pending writes are lost if the process ends. With 0, writes complete immediately. */
     long syncNanos;
 
     /** The tie-breaker that is configured on all nodes, if any. */
-    Optional<SimTieBreaker> witness = Optional.empty();
+    public Optional<SimTieBreaker> witness = Optional.empty();
 
     /** The database through which all nodes find each other, if any. */
     Optional<SimDatabase> database = Optional.empty();
@@ -141,6 +145,9 @@ final class LocalCluster {
     RaftTiming raft = RAFT;
     LivenessTiming liveness = LIVENESS;
     Supplier<Disk> disks = MemoryDisk::new;
+    SizeLimits sizes = SizeLimits.STANDARD;
+    int maxVoters = 3;
+    BiConsumer<SimHost, List<Effect>> afterStep = (host, effects) -> {};
 
     private record Link(NodeId from, NodeId to) {}
 
@@ -161,10 +168,28 @@ final class LocalCluster {
         }
     }
 
-    LocalCluster(long seed) {
+    public LocalCluster(long seed) {
         random = new Random(seed);
         incarnationBits = new Random(seed);
         runtime = new SimRuntime(this, random);
+    }
+
+    /** Uses the timing of the default profile, with connections that keep messages in order. */
+    public void useDefaultProfile(int maxBatchBytes) {
+        keepsOrder = true;
+        liveness = new LivenessTiming(Duration.ofMillis(200), Duration.ofMillis(600), Duration.ofMillis(150));
+        raft = new RaftTiming(
+                Duration.ofMillis(190),
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(2),
+                Duration.ofMillis(20),
+                Duration.ofMillis(70),
+                Duration.ofMillis(500),
+                maxBatchBytes,
+                16,
+                8_192,
+                1 << 24,
+                100);
     }
 
     private NodeSetup.Arrival arrival(SimHost host) {
@@ -177,29 +202,29 @@ final class LocalCluster {
                 database.map(SimDatabase::setup));
     }
 
-    SimHost host(int number) {
+    public SimHost host(int number) {
         return hosts.get(id(number));
     }
 
-    static NodeId id(int number) {
+    public static NodeId id(int number) {
         return new NodeId(new UUID(0, number));
     }
 
-    static Node node(int number) {
+    public static Node node(int number) {
         return node(number, Lifetime.PERMANENT);
     }
 
-    static Node node(int number, Lifetime lifetime) {
+    public static Node node(int number, Lifetime lifetime) {
         return new Node(id(number), "n" + number, "127.0.0.1", 7800 + number, lifetime, Votes.AUTO, false, true, false);
     }
 
     /** Starts a node with an empty disk. The first one bootstraps the cluster, the others join it. */
-    SimHost start(int number, boolean first) {
+    public SimHost start(int number, boolean first) {
         return start(node(number), first);
     }
 
     /** Starts a node with this row and an empty disk. The first one bootstraps the cluster, the others join it. */
-    SimHost start(Node self, boolean first) {
+    public SimHost start(Node self, boolean first) {
         var host = new SimHost(self.id(), self, disks.get());
         hosts.put(host.id, host);
         if (first) {
@@ -215,7 +240,7 @@ final class LocalCluster {
     }
 
     /** The row of a witness, which votes but stores no data. */
-    static Node witness(int number) {
+    public static Node witness(int number) {
         return new Node(
                 id(number),
                 "w" + number,
@@ -229,7 +254,7 @@ final class LocalCluster {
     }
 
     /** Stops a node gracefully, as an operator does, and returns how long that took. */
-    Duration stop(int number) {
+    public Duration stop(int number) {
         long token =
                 request(number, t -> new Input.Leave(t, Duration.ofMillis(1_500).toNanos()));
         Duration took = runUntil(
@@ -241,12 +266,13 @@ final class LocalCluster {
     }
 
     /** Does the same as {@code awa recover --force} on a node that is down. */
-    void recover(int number) {
+    public void recover(int number) {
         SimHost host = host(number);
         Epoch next = host.epoch.next(new UUID(random.nextLong(), 1));
         FileLog former = open(host);
         var survivor = OfflineLogSurvey.of(host.clusterId.orElseThrow(), former.recovered())
-                .recover(host.id, next, new UUID(random.nextLong(), 2), nanos / 1_000_000);
+                .recover(
+                        host.id, next, new UUID(random.nextLong(), 2), now(host).wallMillis());
         close(former);
         host.setAside.add(host.disk);
         host.disk = disks.get();
@@ -257,16 +283,16 @@ final class LocalCluster {
     }
 
     /** Starts a node with this row and an empty disk, optionally as the replacement of the node with the same name. */
-    SimHost join(Node self, boolean replace) {
+    public SimHost join(Node self, boolean replace) {
         return join(self, replace, Optional.empty());
     }
 
     /** Starts a node with an empty disk that is configured as the first one of its cluster and waits this long for contact. */
-    SimHost startFirst(Node self, Duration maxWait) {
+    public SimHost startFirst(Node self, Duration maxWait) {
         return startFirst(self, new NodeSetup.FirstWait(maxWait, maxWait));
     }
 
-    SimHost startFirst(Node self, NodeSetup.FirstWait wait) {
+    public SimHost startFirst(Node self, NodeSetup.FirstWait wait) {
         return join(self, false, Optional.of(wait));
     }
 
@@ -280,7 +306,7 @@ final class LocalCluster {
     }
 
     /** Starts the process with the current content of its disk. */
-    void boot(SimHost host) {
+    public void boot(SimHost host) {
         FileLog log = open(host);
         host.log = Optional.of(log);
         host.starts = host.starts.next(incarnationBits.nextInt());
@@ -290,13 +316,14 @@ final class LocalCluster {
         host.published = Optional.empty();
         host.nextStepNanos = nanos;
         host.frozen = false;
+        host.isOff = false;
         host.isViewSuspended = false;
         post(host.id, new Input.StoreOpened(Optional.of(new Input.Stored(0, 0, ChangeHash.EMPTY)), 0, ""));
         updateViews();
     }
 
-    NodeSetup setup(SimHost host) {
-        var tuning = new Tuning(liveness, raft, 3, Map.of());
+    public NodeSetup setup(SimHost host) {
+        var tuning = new Tuning(liveness, raft, maxVoters, sizes, Map.of());
         return new NodeSetup(
                         host.self,
                         "test",
@@ -309,14 +336,14 @@ final class LocalCluster {
                         Map.of(),
                         snapshots,
                         host.storeCapacity,
-                        false,
+                        host.runsPackages,
                         tuning,
                         settings -> tuning)
                 .renamed(host.id);
     }
 
     /** Kills the process. Everything that is not on disk is lost, and the connections are closed. */
-    void kill(int number) {
+    public void kill(int number) {
         SimHost host = host(number);
         host.machine = Optional.empty();
         host.log.ifPresent(LocalCluster::close);
@@ -333,7 +360,7 @@ final class LocalCluster {
         hosts.values().stream()
                 .filter(other -> connections.remove(new Link(host.id, other.id)) != null
                         && connections.remove(new Link(other.id, host.id)) != null)
-                .filter(other -> other.isUp() && connected(host.id, other.id))
+                .filter(other -> other.isUp() && !host.isOff && connected(host.id, other.id))
                 .forEach(other -> queue.add(new QueuedInput(
                         nanos + CLOSE_DELAY_NANOS, ++lastNumber, other.id, new Input.ConnectionClosed(host.id))));
         updateViews();
@@ -343,6 +370,7 @@ final class LocalCluster {
     void powerLoss(int number) {
         SimHost host = host(number);
         if (host.disk instanceof SimDisk disk) {
+            host.isOff = random.nextBoolean();
             if (!host.pendingWrites.isEmpty() && random.nextBoolean()) {
                 disk.crashAfter(random.nextInt(2 * host.pendingWrites.size() + 1));
                 host.syncAt = nanos;
@@ -364,20 +392,24 @@ final class LocalCluster {
                 && received.message().withoutEpoch() instanceof Message.PingReply;
     }
 
-    void cut(int a, int b) {
+    public void cut(int a, int b) {
         cuts.add(new Link(id(a), id(b)));
         cuts.add(new Link(id(b), id(a)));
         updateViews();
     }
 
     /** Drops all messages in one direction. */
-    void cutOneWay(int from, int to) {
+    public void cutOneWay(int from, int to) {
         cuts.add(new Link(id(from), id(to)));
         updateViews();
     }
 
+    void reconnect(int from, int to) {
+        cuts.remove(new Link(id(from), id(to)));
+    }
+
     /** Makes several changes at once, with a single change of the views. */
-    void together(Runnable changes) {
+    public void together(Runnable changes) {
         postponesViews = true;
         changes.run();
         postponesViews = false;
@@ -385,18 +417,18 @@ final class LocalCluster {
     }
 
     /** Returns the number of connections of a node. */
-    long connectionCount(int number) {
+    public long connectionCount(int number) {
         return hosts.keySet().stream()
                 .filter(other -> connections.containsKey(new Link(id(number), other)))
                 .count();
     }
 
     /** Closes the connections that have not been used for this long, as nodes without a view do after a longer time. */
-    void releaseIdleConnections(Duration idleTime) {
+    public void releaseIdleConnections(Duration idleTime) {
         connections.values().removeIf(usedNanos -> nanos - usedNanos > idleTime.toNanos());
     }
 
-    void heal() {
+    public void heal() {
         if (!maxHandshake.isZero()) {
             connections.keySet().removeAll(cuts);
         }
@@ -405,18 +437,18 @@ final class LocalCluster {
     }
 
     /** Fills the disk. Writes stall, and the process keeps running. */
-    void fillDisk(int number) {
+    public void fillDisk(int number) {
         host(number).diskFull = true;
     }
 
     /** Makes the disk hang. It completes no writes and reports no error. */
-    void hangDisk(int number) {
+    public void hangDisk(int number) {
         host(number).diskSilent = true;
         fillDisk(number);
     }
 
     /** Makes the disk writable again, and executes the stalled writes in order. */
-    void repairDisk(int number) {
+    public void repairDisk(int number) {
         SimHost host = host(number);
         host.diskFull = false;
         if (!host.stalledEffects.isEmpty()) {
@@ -471,7 +503,7 @@ final class LocalCluster {
     }
 
     /** The log entries after the snapshot, for a node that is down. */
-    List<Entry> entries(int number) {
+    public List<Entry> entries(int number) {
         FileLog log = open(host(number));
         try {
             return log.recovered().entries();
@@ -496,21 +528,21 @@ final class LocalCluster {
         }
     }
 
-    Now now() {
+    public Now now() {
         return new Now(nanos, nanos / 1_000_000 + clockMillis);
     }
 
-    Now now(SimHost host) {
-        return new Now(nanos, nanos / 1_000_000 + clockMillis + host.clockMillis);
+    public Now now(SimHost host) {
+        return new Now(host.ownNanos(nanos), nanos / 1_000_000 + clockMillis + host.clockMillis);
     }
 
     /** The current virtual time. */
-    long nanos() {
+    public long nanos() {
         return nanos;
     }
 
     /** Advances the virtual time. */
-    void run(Duration time) {
+    public void run(Duration time) {
         long end = nanos + time.toNanos();
         while (step(end)) {
             // execute every step that is due until then
@@ -523,7 +555,7 @@ final class LocalCluster {
      *
      * @throws AssertionError if it takes longer than {@code timeout}
      */
-    Duration runUntil(Duration timeout, String description, BooleanSupplier condition) {
+    public Duration runUntil(Duration timeout, String description, BooleanSupplier condition) {
         long begin = nanos;
         long end = nanos + timeout.toNanos();
         while (!condition.getAsBoolean()) {
@@ -582,7 +614,7 @@ final class LocalCluster {
             if (inputs.isEmpty() && host.nextStepNanos > nanos) {
                 continue;
             }
-            inputs.forEach(input -> host.mailbox.add(withArrivalTime(input)));
+            inputs.forEach(input -> host.mailbox.add(withArrivalTime(host, input)));
             boolean canDefer = host.machine.orElseThrow().canDeferInputs();
             if (host.nextStepNanos <= nanos
                     || !host.mailbox.stream().allMatch(input -> canDefer && input.isDeferrable())) {
@@ -594,9 +626,9 @@ final class LocalCluster {
         return true;
     }
 
-    private Input withArrivalTime(Input input) {
+    private Input withArrivalTime(SimHost host, Input input) {
         return input instanceof Input.Received in
-                ? new Input.Received(in.from(), in.clusterId(), in.incarnation(), nanos, in.message())
+                ? new Input.Received(in.from(), in.clusterId(), in.incarnation(), host.ownNanos(nanos), in.message())
                 : input;
     }
 
@@ -604,10 +636,10 @@ final class LocalCluster {
         NodeMachine machine = host.machine.orElseThrow();
         host.stepCount++;
         long late = Math.max(0, nanos - host.nextStepNanos);
-        for (Effect effect : machine.step(inputs, now(host), late)) {
-            runtime.execute(host, effect);
-        }
-        host.nextStepNanos = machine.deadlineNanos();
+        List<Effect> effects = machine.step(inputs, now(host), late);
+        effects.forEach(effect -> runtime.execute(host, effect));
+        host.nextStepNanos = host.trueNanos(machine.deadlineNanos());
+        afterStep.accept(host, effects);
     }
 
     /** Schedules an action outside of the nodes. */
@@ -661,7 +693,7 @@ final class LocalCluster {
     }
 
     /** Delivers an input to a node. */
-    void post(NodeId to, Input input) {
+    public void post(NodeId to, Input input) {
         postAfter(1_000, to, input);
     }
 
@@ -670,7 +702,7 @@ final class LocalCluster {
     }
 
     /** Submits an edit to a node. Its outcome appears in {@link SimHost#answers} under the returned token. */
-    long edit(int number, CommandId commandId, TableEdit edit, Duration timeout) {
+    public long edit(int number, CommandId commandId, TableEdit edit, Duration timeout) {
         long token = ++lastToken;
         post(
                 id(number),
@@ -678,38 +710,32 @@ final class LocalCluster {
         return token;
     }
 
-    long request(int number, LongFunction<Input> input) {
+    public long request(int number, LongFunction<Input> input) {
         return request(host(number), input);
     }
 
-    long request(SimHost host, LongFunction<Input> input) {
+    public long request(SimHost host, LongFunction<Input> input) {
         long token = ++lastToken;
         post(host.id, input.apply(token));
         return token;
     }
 
-    /** A random running node, if there is one. */
-    Optional<SimHost> anyUp(SplittableRandom chance) {
-        List<SimHost> up = hosts.values().stream().filter(SimHost::isUp).toList();
-        return up.isEmpty() ? Optional.empty() : Optional.of(up.get(chance.nextInt(up.size())));
-    }
-
     /** Submits an edit and waits for its outcome. */
-    Outcome editAndWait(int number, TableEdit edit) {
+    public Outcome editAndWait(int number, TableEdit edit) {
         return await(number, edit(number, new CommandId(new UUID(random.nextLong(), 1)), edit, Duration.ofSeconds(5)));
     }
 
-    Outcome await(int number, long token) {
+    public Outcome await(int number, long token) {
         return (Outcome) awaitAnswer(number, token);
     }
 
     /** Creates a command id in the same way as for a client of this node. */
-    CommandId newCommandId(int number) {
+    public CommandId newCommandId(int number) {
         return CommandId.madeAt(host(number).committedIndex);
     }
 
     /** Submits a write of the key-value store to a node. Its outcome appears in {@link SimHost#answers} under the returned token. */
-    long write(int number, CommandId commandId, KvWrite write, Duration timeout) {
+    public long write(int number, CommandId commandId, KvWrite write, Duration timeout) {
         long token = request(
                 number,
                 t -> new Input.Submit(t, commandId, "operator:test", new Command.Write(write), timeout.toNanos()));
@@ -717,14 +743,14 @@ final class LocalCluster {
     }
 
     /** Submits a write and waits for its outcome. */
-    Outcome writeAndWait(int number, KvWrite write) {
+    public Outcome writeAndWait(int number, KvWrite write) {
         return await(
                 number, write(number, new CommandId(new UUID(random.nextLong(), 2)), write, Duration.ofSeconds(5)));
     }
 
     /** Performs a linearizable read of a key. */
     @SuppressWarnings("unchecked") // the request was a read of a key
-    Reading<Optional<KvEntry>> read(int number, String key, Duration timeout) {
+    public Reading<Optional<KvEntry>> read(int number, String key, Duration timeout) {
         return (Reading<Optional<KvEntry>>) awaitAnswer(
                 number, request(number, token -> new Input.ReadKey(token, key, timeout.toNanos())));
     }
@@ -736,7 +762,7 @@ final class LocalCluster {
     }
 
     /** Waits until the given nodes have joined and have the same node table. */
-    Duration settle(Duration timeout, int... numbers) {
+    public Duration settle(Duration timeout, int... numbers) {
         return runUntil(timeout, "all joined and equal", () -> {
             Set<String> states = new HashSet<>();
             for (int number : numbers) {
@@ -752,7 +778,7 @@ final class LocalCluster {
     }
 
     /** Waits until all running nodes agree on a leader, and returns its number. */
-    int leader() {
+    public int leader() {
         runUntil(Duration.ofSeconds(10), "a leader", () -> leaders().size() == 1);
         String name = leaders().iterator().next();
         return Integer.parseInt(name.substring(1));
@@ -767,11 +793,11 @@ final class LocalCluster {
     }
 
     /** Passes an input to a node. */
-    void deliver(SimHost host, Input input) {
+    public void deliver(SimHost host, Input input) {
         post(host.id, input);
     }
 
-    String describe() {
+    public String describe() {
         var text = new StringBuilder();
         for (SimHost host : hosts.values()) {
             text.append(host.self.name()).append(host.isUp() ? " up " : " down ");

@@ -1,4 +1,4 @@
-package io.arewealive.core.consensus.machine;
+package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.Message;
@@ -13,7 +13,9 @@ final class EarlierVersions {
     /** Returns a message as the version of a host would send it. */
     static Message asSentBy(SimHost host, Message message) {
         Message sent = host.reportsStarts ? message : withoutStarts(message);
-        return host.protocol == Protocol.VERSION ? sent : inProtocol(sent, host.protocol);
+        return host.protocol == Protocol.VERSION
+                ? sent
+                : inProtocol(sent.withoutEpoch(), host.protocol).inEpoch(sent.epoch());
     }
 
     private static Message inProtocol(Message message, int protocol) {
@@ -21,7 +23,10 @@ final class EarlierVersions {
             return new Message.PingReply(reply.number(), inProtocol(reply.facts(), protocol), reply.starts());
         }
         if (message instanceof MonitoringMessage.Report report) {
-            return new Message.Heartbeat(inProtocol(report.facts(), protocol));
+            NodeFacts facts = inProtocol(report.facts(), protocol);
+            return protocol < Protocol.NEIGHBOURS
+                    ? new Message.Heartbeat(facts)
+                    : new MonitoringMessage.Report(report.observations(), report.factsSeen(), facts);
         }
         return message instanceof Message.Heartbeat heartbeat
                 ? new Message.Heartbeat(inProtocol(heartbeat.facts(), protocol))

@@ -1,0 +1,82 @@
+package io.arewealive.core.simulation;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.machine.SizeLimits;
+import io.arewealive.node.Lifetime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * What a seed has chosen. Each run has only some kinds of work and faults, because all together would hide each other.
+ *
+ * @param protocol the version that about half of the processes report
+ * @param faultMillis the mean time between faults
+ */
+record Plan(
+        int size,
+        int maxVoters,
+        SizeLimits sizes,
+        Discovery discovery,
+        boolean hasTieBreaker,
+        Lifetime lifetime,
+        int protocol,
+        List<Work> work,
+        List<Faults.Kind> faults,
+        int faultMillis) {
+    enum Discovery {
+        FIRST,
+        LIST,
+        DATABASE,
+        RECOVERING
+    }
+
+    enum Work {
+        KEYS,
+        LEADERSHIPS,
+        JOBS,
+        LOCKS,
+        PACKAGES
+    }
+
+    static Plan of(long seed) {
+        var random = new SplittableRandom(seed);
+        int size = random.nextInt(40) == 0 ? random.nextInt(9, 31) : any(random, 1, 2, 2, 2, 2, 3, 3, 3, 4, 5, 6, 7, 8);
+        int fullMesh = random.nextInt(3, 7);
+        var small = new SizeLimits(fullMesh, fullMesh + random.nextInt(4), random.nextInt(1, 4));
+        SizeLimits sizes = any(random, small, small, SizeLimits.STANDARD);
+        Discovery discovery = any(random, Discovery.values());
+        boolean hasDatabase = discovery.compareTo(Discovery.DATABASE) >= 0;
+        List<Faults.Kind> faults = some(random, Faults.Kind.values());
+        List<Work> work =
+                random.nextInt(5) == 0 ? new ArrayList<>(List.of(Work.LEADERSHIPS)) : some(random, Work.values());
+        // Both are exceptions in docs/guarantees.md: a new cluster knows no earlier run, and clocks can end a lock.
+        work.removeIf(each -> each == Work.PACKAGES && hasDatabase);
+        work.removeIf(each -> each == Work.LOCKS && faults.contains(Faults.Kind.CLOCK_JUMP));
+        int oldest = size <= 3 && sizes.equals(SizeLimits.STANDARD) ? Protocol.WRITES_OF_MANY : Protocol.NO_VIEW;
+        return new Plan(
+                size,
+                any(random, 3, 3, 5),
+                sizes,
+                discovery,
+                hasDatabase || random.nextInt(size + 2) < 3,
+                any(random, Lifetime.values()),
+                random.nextInt(4) == 0 ? random.nextInt(oldest, Protocol.VERSION) : Protocol.VERSION,
+                work,
+                faults,
+                any(random, 300, 700, 1_500, 3_000));
+    }
+
+    @SafeVarargs
+    static <T> T any(SplittableRandom random, T... values) {
+        return values[random.nextInt(values.length)];
+    }
+
+    private static <T> List<T> some(SplittableRandom random, T[] values) {
+        T certain = any(random, values);
+        return new ArrayList<>(Stream.of(values)
+                .filter(each -> each.equals(certain) || random.nextInt(5) < 2)
+                .toList());
+    }
+}

@@ -1,0 +1,232 @@
+package io.arewealive.core.simulation;
+
+import static io.arewealive.core.simulation.Simulation.SECOND;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.RaftRole;
+import io.arewealive.core.consensus.raft.RaftView;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Checks the section "Progress" of docs/guarantees.md after the faults have ended. */
+final class Progress {
+    static final Duration LIMIT = Duration.ofSeconds(45);
+
+    /** Includes the minute for which a permanent node keeps its vote. */
+    private static final Duration REDUNDANCY_LIMIT = Duration.ofSeconds(90);
+
+    /** How long the status may need to notice a fault. */
+    private static final Duration DETECTION = Duration.ofSeconds(3);
+
+    private static final Pattern CAUSE = Pattern.compile(
+            "no quorum.*missing: \\w|has not joined|decides nothing|takes no part|does not admit|recovered by force");
+
+    /** The longest time that the cluster has needed to work again. */
+    long longestNanos;
+
+    private final Simulation simulation;
+    private final Map<SimHost, Long> writtenNanos = new HashMap<>();
+
+    Progress(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    void check() {
+        simulation.cluster.run(DETECTION);
+        if (simulation.random.nextBoolean()) {
+            loseOneIfRedundant();
+        }
+        if (recovers() && mustBecomeRedundant()) {
+            assertTrue(await(REDUNDANCY_LIMIT, this::showsRedundancy), "no redundancy");
+            loseOneIfRedundant();
+        }
+        simulation.faults.stopped().forEach(simulation::boot);
+        if (!recovers()) {
+            recoverByForce();
+        }
+    }
+
+    /** Returns whether the cluster works again. If it need not, each node must name the cause. */
+    private boolean recovers() {
+        Optional<String> stall = awaitWork(() -> !isPromised() && silentNode().isEmpty());
+        assertFalse(stall.isPresent() && isPromised(), () -> "no progress: " + stall.get());
+        assertFalse(
+                stall.isPresent() && silentNode().isPresent(),
+                () -> "no cause shown on " + silentNode().get());
+        simulation.trace.reached("stopped, with the cause in the status", stall.isPresent());
+        return stall.isEmpty();
+    }
+
+    private void loseOneIfRedundant() {
+        if (showsRedundancy()) {
+            List<SimHost> voters = simulation.running().stream()
+                    .filter(host -> host.raft().membership().isVoter(host.id))
+                    .toList();
+            simulation.trace.print("status", "shows redundancy:\n" + simulation.cluster.describe());
+            simulation.trace.reached("voter lost while the status showed redundancy", true);
+            simulation.faults.end(
+                    simulation.any(voters.isEmpty() ? simulation.running() : voters), simulation.random.nextBoolean());
+            awaitWork(() -> false).ifPresent(stall -> fail("false redundancy: " + stall));
+        }
+    }
+
+    /** Follows docs/recovery.md, if any node has data. */
+    private void recoverByForce() {
+        Comparator<SimHost> byData = Comparator.<SimHost>comparingLong(host -> host.epoch.number())
+                .thenComparing(host -> host.raft().applied());
+        simulation.running().stream()
+                .filter(host -> host.raft().applied() > 0 && simulation.cluster.database.isEmpty())
+                .max(byData)
+                .ifPresent(survivor -> {
+                    simulation.trace.reached("recovered by force", true);
+                    simulation.running().forEach(host -> simulation.faults.end(host, false));
+                    simulation.cluster.run(DETECTION);
+                    simulation.cluster.recover(survivor.number());
+                    simulation.faults.stopped().forEach(simulation::boot);
+                    awaitWork(() -> false).ifPresent(stall -> fail("no progress after a recovery: " + stall));
+                });
+    }
+
+    private Optional<String> awaitWork(BooleanSupplier isHopeless) {
+        long since = simulation.cluster.nanos();
+        simulation.running().forEach(host -> write(simulation.process(host)));
+        await(
+                LIMIT,
+                () -> findStall(since).isEmpty()
+                        || (simulation.cluster.nanos() > since + 10 * SECOND && isHopeless.getAsBoolean()));
+        longestNanos = Math.max(longestNanos, findStall(since).isEmpty() ? simulation.cluster.nanos() - since : 0);
+        return findStall(since);
+    }
+
+    private void write(SimProcess process) {
+        long sent = simulation.cluster.nanos();
+        var write = new Command.Write(new KvWrite.Set("progress", KvValue.of("at " + sent), 0));
+        process.context.store().submit(write, Duration.ofSeconds(1), outcome -> {
+            if (outcome.isDone()) {
+                writtenNanos.merge(process.host, sent, Math::max);
+            } else {
+                process.after(SECOND / 2, () -> write(process));
+            }
+        });
+    }
+
+    private boolean await(Duration limit, BooleanSupplier condition) {
+        long end = simulation.cluster.nanos() + limit.toNanos();
+        do {
+            simulation.cluster.run(Duration.ofMillis(simulation.random.nextInt(20, 300)));
+        } while (!condition.getAsBoolean() && simulation.cluster.nanos() < end);
+        return condition.getAsBoolean();
+    }
+
+    private Optional<String> findStall(long since) {
+        List<SimHost> running = simulation.running();
+        List<NodeId> ids = running.stream().map(host -> host.id).toList();
+        Set<String> work = new TreeSet<>();
+        for (SimHost host : running) {
+            if (writtenNanos.getOrDefault(host, 0L) < since
+                    || !host.snapshot().joined()
+                    || !host.epoch.equals(running.get(0).epoch)) {
+                return Optional.of("no write through " + host);
+            }
+            List<NodeId> online = host.snapshot().status().nodes().stream()
+                    .filter(row -> row.state() == NodeState.ONLINE)
+                    .map(NodeStatus::id)
+                    .sorted()
+                    .toList();
+            if (!online.equals(ids)) {
+                return Optional.of("wrong states of nodes on " + host);
+            }
+            if (host.runsPackages && !simulation.packages.isRunning()) {
+                return Optional.of("the package does not run");
+            }
+            work.addAll(simulation.process(host).work.names);
+        }
+        work.removeIf(name -> simulation.safety.workedNanos.getOrDefault(name, 0L) > since);
+        return running.isEmpty() || !work.isEmpty() ? Optional.of("no node works on " + work) : Optional.empty();
+    }
+
+    /** Returns whether the nodes run that the manual asks for. */
+    private boolean isPromised() {
+        List<SimHost> running = simulation.running();
+        Map<Epoch, RaftView> epochs = simulation.safety.furthest;
+        if (running.isEmpty() || (simulation.faults.hasRestored && epochs.size() > 1)) {
+            return false;
+        }
+        boolean startsAgain = simulation.cluster.database.isPresent()
+                && simulation.plan.lifetime() == Lifetime.EPHEMERAL
+                && running.stream().allMatch(host -> host.raft().lastIndex() == 0);
+        Epoch epoch = Collections.max(epochs.keySet(), Comparator.comparingLong(Epoch::number));
+        RaftView furthest = epochs.get(epoch);
+        Stream<RaftView> later = running.stream()
+                .filter(host -> host.epoch.equals(epoch))
+                .map(SimHost::raft)
+                .filter(raft -> raft.lastIndex() > 0);
+        return startsAgain
+                || simulation.plan.discovery() == Plan.Discovery.RECOVERING
+                || Stream.concat(Stream.of(furthest), later.filter(raft -> raft.role() != RaftRole.OBSERVER))
+                        .map(RaftView::membership)
+                        .allMatch(each -> hasQuorum(each.voters()) && (!each.isJoint() || hasQuorum(each.outgoing())));
+    }
+
+    private boolean hasQuorum(Set<NodeId> voters) {
+        List<NodeId> up = voters.stream()
+                .filter(id -> simulation.cluster.hosts.get(id).isUp())
+                .toList();
+        return up.size() > voters.size() / 2
+                || simulation
+                        .cluster
+                        .witness
+                        .flatMap(each -> each.record)
+                        .filter(record -> record.isOf(voters) && !up.isEmpty() && !simulation.faults.hasRestored)
+                        .filter(record -> record.alone().map(up::contains).orElse(true))
+                        .isPresent();
+    }
+
+    /** The number of voters does not shrink when some are lost. */
+    private boolean mustBecomeRedundant() {
+        List<SimHost> running = simulation.running();
+        int voters = running.get(0).raft().membership().voters().size();
+        return running.size() >= Math.max(voters, simulation.plan.hasTieBreaker() ? 2 : 3);
+    }
+
+    private boolean showsRedundancy() {
+        return simulation.running().stream()
+                .anyMatch(host -> host.snapshot().joined()
+                        && problems(host)
+                                .noneMatch(each -> List.of("cluster", "witness", "discovery")
+                                        .contains(each.subject())));
+    }
+
+    private Optional<SimHost> silentNode() {
+        return simulation.running().stream()
+                .filter(host -> !host.snapshot().joined()
+                        && problems(host)
+                                .noneMatch(each -> CAUSE.matcher(each.message()).find()))
+                .findFirst();
+    }
+
+    private static Stream<Problem> problems(SimHost host) {
+        return host.snapshot().status().problems().stream();
+    }
+}

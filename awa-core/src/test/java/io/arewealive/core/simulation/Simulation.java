@@ -1,0 +1,134 @@
+package io.arewealive.core.simulation;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.machine.NodeSetup;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.failover.packages.SimPackages;
+import io.arewealive.core.storage.log.SimDisk;
+import io.arewealive.node.Node;
+import io.arewealive.node.Votes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/** One run of a whole cluster in virtual time: the work and the faults of a {@link Plan}, checked for {@link Safety} and {@link Progress}. */
+final class Simulation {
+    static final long MILLI = 1_000_000;
+    static final long SECOND = 1_000 * MILLI;
+
+    final Plan plan;
+    final SplittableRandom random;
+    final LocalCluster cluster;
+    final Trace trace;
+    final Safety safety = new Safety(this);
+    final Faults faults;
+    final KeyClients clients = new KeyClients(this);
+    final Progress progress = new Progress(this);
+    final SimPackages packages;
+    private final long seed;
+    private final Map<SimHost, SimProcess> processes = new HashMap<>();
+
+    Simulation(long seed, Trace.Detail detail) {
+        this.seed = seed;
+        plan = Plan.of(seed);
+        random = new SplittableRandom(~seed);
+        packages = new SimPackages(seed);
+        cluster = new LocalCluster(random.nextLong());
+        trace = new Trace(cluster, detail);
+        faults = new Faults(this);
+        cluster.useDefaultProfile(random.nextInt(500, 5_000)); // snapshots need several messages
+        cluster.disks = () -> new SimDisk(random.split());
+        cluster.syncNanos = random.nextLong(MILLI / 5, Plan.any(random, 2, 6, 30) * MILLI);
+        cluster.snapshots = NodeSetup.Snapshots.every(random.nextInt(15, 200));
+        cluster.clockMillis = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+        cluster.sizes = plan.sizes();
+        cluster.maxVoters = plan.maxVoters();
+        cluster.witness = Optional.of(new SimTieBreaker(random.nextLong())).filter(any -> plan.hasTieBreaker());
+        if (plan.discovery() == Plan.Discovery.LIST) {
+            cluster.bootstrapMembers = List.of("n1", "n2", "n3").subList(0, Math.min(3, plan.size()));
+        } else if (plan.discovery() != Plan.Discovery.FIRST) {
+            new SimDatabase(cluster, random.nextLong()).recover = plan.discovery() == Plan.Discovery.RECOVERING;
+        }
+        cluster.afterStep = (host, effects) -> {
+            trace.step(host, effects);
+            safety.step(host, effects);
+            effects.forEach(process(host)::executed);
+        };
+    }
+
+    /** Throws an {@link AssertionError} at the first violation. */
+    Simulation run() {
+        try {
+            trace.print(plan, "");
+            cluster.together(() -> IntStream.range(0, plan.size()).forEach(any -> add(Optional.empty())));
+            cluster.settle(
+                    Progress.LIMIT,
+                    IntStream.rangeClosed(1, Plan.any(random, 1, plan.size())).toArray());
+            clients.start();
+            repeat(SimPackages.TICK, packages::tick);
+            faults.inject();
+            progress.check();
+            clients.check();
+            return this;
+        } catch (RuntimeException | AssertionError e) {
+            String when = "-Dtest.cluster.seed=" + seed + " at " + cluster.nanos() / MILLI + " ms: ";
+            throw new AssertionError(when + e.getMessage() + "\n" + plan + "\n" + cluster.describe(), e);
+        }
+    }
+
+    private void repeat(long nanos, Runnable action) {
+        action.run();
+        cluster.after(nanos, () -> repeat(nanos, action));
+    }
+
+    /** Starts an instance with an empty disk. It may get the name or the address of its predecessor. */
+    void add(Optional<SimHost> predecessor) {
+        int number = cluster.hosts.size() + 1;
+        Node fresh = LocalCluster.node(number);
+        Node former = predecessor.map(each -> each.self).orElse(fresh);
+        String name = Plan.any(random, fresh, former).name();
+        int port = Plan.any(random, fresh, former).port();
+        var row = new Node(fresh.id(), name, fresh.host(), port, plan.lifetime(), Votes.AUTO, false, true, false);
+        var host = new SimHost(row.id(), row, cluster.disks.get());
+        host.replace = true;
+        host.driftPpm = random.nextInt(-4_000, 4_000);
+        host.runsPackages = has(Plan.Work.PACKAGES, host);
+        if (number == 1 && plan.discovery() == Plan.Discovery.FIRST) {
+            host.first = Optional.of(new NodeSetup.FirstWait(Duration.ZERO, Duration.ZERO));
+        }
+        cluster.hosts.put(host.id, host);
+        boot(host);
+    }
+
+    void boot(SimHost host) {
+        trace.print(host, "starts as " + host.self.name());
+        Faults.repairDisk(host);
+        host.protocol = Plan.any(random, plan.protocol(), Protocol.VERSION);
+        cluster.boot(host);
+        cluster.deliver(host, new Input.OwnAddresses(Set.of(host.toString())));
+        processes.put(host, new SimProcess(this, host));
+    }
+
+    /** In a large cluster, only some nodes have work. */
+    boolean has(Plan.Work work, SimHost host) {
+        return plan.work().contains(work) && host.number() % (1 + plan.size() / 5) == 0;
+    }
+
+    SimProcess process(SimHost host) {
+        return processes.get(host);
+    }
+
+    List<SimHost> running() {
+        return cluster.hosts.values().stream().filter(SimHost::isUp).toList();
+    }
+
+    <T> T any(List<T> values) {
+        return values.get(random.nextInt(values.size()));
+    }
+}
