@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.standalone.e2e.NamespaceClient.Attempt;
 import io.arewealive.standalone.e2e.NamespaceClient.ObservedStatus;
+import io.arewealive.testkit.Answer;
 import io.arewealive.testkit.Operation;
 import io.arewealive.testkit.OperationLine;
 import jakarta.json.Json;
@@ -93,6 +94,7 @@ final class Hosts implements AutoCloseable {
 
     /** Stops the clients after they have completed their pending operations. */
     void stopKeyClients() throws InterruptedException {
+        requireKeyClients();
         keyClients.forEach(Process::destroy);
         for (Process client : keyClients) {
             assertTrue(client.waitFor(Box.LONGEST.toSeconds(), TimeUnit.SECONDS), "a client did not exit");
@@ -121,10 +123,22 @@ final class Hosts implements AutoCloseable {
         awaiting("operations through " + numbers).until(() -> completed(numbers) >= wanted);
     }
 
+    private void requireKeyClients() {
+        keyClients.forEach(client -> assertTrue(
+                client.isAlive(),
+                () -> "a client has failed with exit code " + client.exitValue() + "; see the files keys.log in "
+                        + home));
+    }
+
+    /** Failed requests are no progress. */
     private long completed(List<Integer> numbers) throws IOException {
+        requireKeyClients();
         long completed = 0;
         for (int number : numbers) {
-            completed += completeLines(file(number, "keys")).size();
+            completed += operationsOf(number).stream()
+                    .map(Operation::answer)
+                    .filter(answer -> !(answer instanceof Answer.NotWritten || answer instanceof Answer.Unknown))
+                    .count();
         }
         return completed;
     }

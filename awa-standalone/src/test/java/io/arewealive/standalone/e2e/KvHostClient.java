@@ -28,14 +28,26 @@ final class KvHostClient {
                             Long.parseLong(args[4]) + i,
                             operation -> write(out, OperationLine.of(operation))))
                     .toList();
-            List<Thread> threads = workers.stream().map(Thread::new).toList();
+            List<Thread> threads = workers.stream()
+                    .map(worker -> new Thread(() -> run(worker)))
+                    .toList();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 workers.forEach(KvWorker::stop);
                 threads.forEach(KvHostClient::await);
             }));
             threads.forEach(Thread::start);
             threads.forEach(KvHostClient::await);
-            workers.forEach(KvWorker::assertNotFailed);
+        }
+    }
+
+    /** The test notices a failed client by the end of this process. */
+    private static void run(KvWorker worker) {
+        try {
+            worker.run();
+            worker.assertNotFailed();
+        } catch (AssertionError | RuntimeException e) {
+            e.printStackTrace(System.err);
+            Runtime.getRuntime().halt(1);
         }
     }
 
