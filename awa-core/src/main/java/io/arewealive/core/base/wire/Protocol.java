@@ -40,8 +40,11 @@ public final class Protocol {
     /** From this version on, a node records which jobs it has, and obeys the requests of operators for them. */
     public static final int STORED_JOBS = 10;
 
+    /** From this version on, a node that is away and has never reported its version does not count as an old one in the replicated state. */
+    public static final int UNKNOWN_VERSIONS = 11;
+
     /** The version of this software. */
-    public static final int VERSION = 10;
+    public static final int VERSION = 11;
 
     private Protocol() {}
 }

@@ -27,6 +27,7 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -333,10 +334,15 @@ public final class ClusterState {
 
         /** Returns whether all nodes support this version. Until then, every node must apply commands as the oldest version does. */
         boolean isSupportedByAll(int version) {
+            // The first version is not recorded, so an online node without a version may have it.
+            boolean ignoresAbsent =
+                    !protocols.isEmpty() && Collections.min(protocols.values()) >= Protocol.UNKNOWN_VERSIONS;
             return table.view().nodes().stream()
                     .map(Node::id)
                     .filter(node -> protocols.containsKey(node)
-                            || failureDecisions.alarms().condition(node).isPresent())
+                            || nodeCondition(node)
+                                    .filter(each -> !ignoresAbsent || each.state() == NodeState.ONLINE)
+                                    .isPresent())
                     .allMatch(node -> protocol(node) >= version);
         }
 

@@ -34,6 +34,7 @@ import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
+import io.arewealive.status.NodeState;
 import io.arewealive.status.Role;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +45,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of different versions in one cluster. */
@@ -171,6 +173,24 @@ class ProtocolTest {
         var newer = new WireWriter().raw(MessageCodec.encode(plain).array()).text("something new");
 
         assertEquals(plain, MessageCodec.decode(newer.toBytes()));
+    }
+
+    /** Earlier versions count the restarts then, and all nodes must reach the same state. */
+    @ParameterizedTest
+    @CsvSource({"10, true", "11, false"})
+    void nodeThatWasNeverHeardDoesNotMakeRestartsCountAsFlapping(int version, boolean flaps) {
+        var state = new ClusterState(LocalCluster.CLUSTER);
+        NodeId restarted = LocalCluster.id(1);
+        IntStream.of(1, 2)
+                .forEach(number -> apply(state, new Command.Edit(new TableEdit.Announce(LocalCluster.node(number)))));
+        apply(state, new Command.SetProtocol(restarted, version));
+        apply(state, new Command.FailureDecision(LocalCluster.id(2), NodeState.OFFLINE, "not heard by the leader"));
+
+        for (int i = 0; i < 12; i++) {
+            apply(state, new Command.FailureDecision(restarted, i % 2 == 0 ? NodeState.ONLINE : NodeState.LEFT, ""));
+        }
+
+        assertEquals(flaps, state.failureDecisions().alarms().isFlapping(restarted));
     }
 
     private static LocalCluster startThree(long seed) {
