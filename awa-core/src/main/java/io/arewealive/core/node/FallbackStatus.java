@@ -47,7 +47,8 @@ final class FallbackStatus {
                 0,
                 new NodeSnapshot.Keys(new KvState(), 0, new Freshness()),
                 new NodeSnapshot.LogSummary(LogStatus.nothing(self.name()), 0, 0),
-                Map.of());
+                Map.of(),
+                0);
     }
 
     /** Returns the last snapshot with the node's participation removed and the failure reported as a problem. */
@@ -88,6 +89,7 @@ final class FallbackStatus {
                 last.lastLocalEvent(),
                 last.keys(),
                 last.log(),
-                last.packageHosts());
+                last.packageHosts(),
+                last.publishedNanos());
     }
 }

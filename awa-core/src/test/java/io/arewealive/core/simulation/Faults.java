@@ -5,6 +5,7 @@ import static io.arewealive.core.simulation.Simulation.SECOND;
 
 import io.arewealive.core.consensus.discovery.InstanceEntry;
 import io.arewealive.core.consensus.raft.RaftRole;
+import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.storage.log.SimDisk;
 import io.arewealive.node.Lifetime;
@@ -66,8 +67,11 @@ final class Faults {
         storages().forEach(each -> each.faultPercent = random.nextInt(3) * random.nextInt(15));
         cluster.witness.ifPresent(each -> each.onChange = () -> {
             simulation.trace.print("tie-breaker", each.record.orElseThrow().text());
-            if (random.nextInt(3) == 0) {
-                cluster.after(random.nextLong(12 * MILLI), this::injectOne);
+            injectSoon(4);
+        });
+        cluster.afterStep = cluster.afterStep.andThen((host, effects) -> {
+            if (host.raft().membership().isJoint() && effects.stream().anyMatch(Effect.Persist.class::isInstance)) {
+                injectSoon(6);
             }
         });
         for (int left = random.nextInt(1, 16); left > 0; left--) {
@@ -85,6 +89,13 @@ final class Faults {
         }
         cluster.clockMillis += maxClockMillis; // a job would wait for a clock that is set back
         cluster.hosts.values().forEach(host -> host.clockMillis = 0);
+    }
+
+    /** Faults are most revealing while the voters or the tie-breaker change. */
+    private void injectSoon(int oneIn) {
+        if (random.nextInt(oneIn) == 0 && cluster.hosts.size() < 60) {
+            cluster.after(random.nextLong(12 * MILLI), this::injectOne);
+        }
     }
 
     private void injectOne() {

@@ -134,7 +134,7 @@ public final class LocalCluster {
     public boolean keepsOrder;
 
     /** The time that a disk needs for a write. Pending writes are lost if the process ends. With 0, writes complete immediately. */
-    long syncNanos;
+    public long syncNanos;
 
     /** The tie-breaker that is configured on all nodes, if any. */
     public Optional<SimTieBreaker> witness = Optional.empty();
@@ -147,7 +147,7 @@ public final class LocalCluster {
     Supplier<Disk> disks = MemoryDisk::new;
     SizeLimits sizes = SizeLimits.STANDARD;
     int maxVoters = 3;
-    BiConsumer<SimHost, List<Effect>> afterStep = (host, effects) -> {};
+    public BiConsumer<SimHost, List<Effect>> afterStep = (host, effects) -> {};
 
     private record Link(NodeId from, NodeId to) {}
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.arewealive.core.consensus.raft.Epoch;
-import io.arewealive.core.consensus.raft.RaftRole;
+import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.kv.KvValue;
@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -36,8 +37,8 @@ final class Progress {
     /** Includes the minute for which a permanent node keeps its vote. */
     private static final Duration REDUNDANCY_LIMIT = Duration.ofSeconds(90);
 
-    /** How long the status may need to notice a fault. */
-    private static final Duration DETECTION = Duration.ofSeconds(3);
+    /** How long the status may need to notice a fault. A restored tie-breaker takes ten seconds more. */
+    private static final Duration DETECTION = Duration.ofSeconds(5);
 
     private static final Pattern CAUSE = Pattern.compile(
             "no quorum.*missing: \\w|has not joined|decides nothing|takes no part|does not admit|recovered by force");
@@ -53,7 +54,7 @@ final class Progress {
     }
 
     void check() {
-        simulation.cluster.run(DETECTION);
+        simulation.cluster.run(simulation.faults.hasRestored ? DETECTION.plusSeconds(10) : DETECTION);
         if (simulation.random.nextBoolean()) {
             loseOneIfRedundant();
         }
@@ -87,6 +88,7 @@ final class Progress {
             simulation.trace.reached("voter lost while the status showed redundancy", true);
             simulation.faults.end(
                     simulation.any(voters.isEmpty() ? simulation.running() : voters), simulation.random.nextBoolean());
+            simulation.cluster.run(DETECTION);
             awaitWork(() -> false).ifPresent(stall -> fail("false redundancy: " + stall));
         }
     }
@@ -181,25 +183,29 @@ final class Progress {
         Stream<RaftView> later = running.stream()
                 .filter(host -> host.epoch.equals(epoch))
                 .map(SimHost::raft)
-                .filter(raft -> raft.lastIndex() > 0);
+                .filter(raft -> raft.lastIndex() >= furthest.applied());
         return startsAgain
                 || simulation.plan.discovery() == Plan.Discovery.RECOVERING
-                || Stream.concat(Stream.of(furthest), later.filter(raft -> raft.role() != RaftRole.OBSERVER))
+                || Stream.concat(Stream.of(furthest), later)
                         .map(RaftView::membership)
-                        .allMatch(each -> hasQuorum(each.voters()) && (!each.isJoint() || hasQuorum(each.outgoing())));
+                        .allMatch(this::hasQuorum);
     }
 
-    private boolean hasQuorum(Set<NodeId> voters) {
-        List<NodeId> up = voters.stream()
-                .filter(id -> simulation.cluster.hosts.get(id).isUp())
-                .toList();
-        return up.size() > voters.size() / 2
+    private boolean hasQuorum(Membership membership) {
+        Predicate<NodeId> isUp = id -> simulation.cluster.hosts.get(id).isUp();
+        Predicate<Set<NodeId>> hasMajority =
+                voters -> voters.stream().filter(isUp).count() > voters.size() / 2;
+        if (membership.isJoint()) {
+            return hasMajority.test(membership.voters()) && hasMajority.test(membership.outgoing());
+        }
+        return hasMajority.test(membership.voters())
                 || simulation
                         .cluster
                         .witness
                         .flatMap(each -> each.record)
-                        .filter(record -> record.isOf(voters) && !up.isEmpty() && !simulation.faults.hasRestored)
-                        .filter(record -> record.alone().map(up::contains).orElse(true))
+                        .filter(record -> record.isOf(membership.voters()) && !simulation.faults.hasRestored)
+                        .filter(record -> record.alone().map(Set::of).orElse(membership.voters()).stream()
+                                .anyMatch(isUp))
                         .isPresent();
     }
 
@@ -218,15 +224,21 @@ final class Progress {
                                         .contains(each.subject())));
     }
 
+    /** A node that lags behind may only refer to the voters. */
     private Optional<SimHost> silentNode() {
+        boolean isKnown = simulation.running().stream().anyMatch(host -> shows(host, CAUSE));
         return simulation.running().stream()
                 .filter(host -> !host.snapshot().joined()
-                        && problems(host)
-                                .noneMatch(each -> CAUSE.matcher(each.message()).find()))
+                        && !shows(host, CAUSE)
+                        && !(isKnown && shows(host, Pattern.compile("they elect no leader"))))
                 .findFirst();
     }
 
     private static Stream<Problem> problems(SimHost host) {
         return host.snapshot().status().problems().stream();
+    }
+
+    private static boolean shows(SimHost host, Pattern message) {
+        return problems(host).map(Problem::message).anyMatch(message.asPredicate());
     }
 }

@@ -1,5 +1,8 @@
 package io.arewealive.core.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.raft.RaftEffect;
@@ -15,6 +18,7 @@ import io.arewealive.core.storage.log.LogFailedException;
 import io.arewealive.core.storage.log.LogStalledException;
 import io.arewealive.core.storage.log.SimDisk;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +29,7 @@ import java.util.UUID;
 final class SimRuntime {
     private final LocalCluster cluster;
     private final Random random;
+    private final Map<List<?>, Bytes> states = new HashMap<>();
 
     SimRuntime(LocalCluster cluster, Random random) {
         this.cluster = cluster;
@@ -222,7 +227,10 @@ final class SimRuntime {
     /** Does not retry if the disk is full, as the real log writer: the state machine requests a newer snapshot later. */
     private void save(SimHost host, Effect.SaveSnapshot save) {
         try {
-            host.log.orElseThrow().saveSnapshot(save.meta(), save.data().get());
+            Bytes data = save.data().get();
+            List<?> position = List.of(host.clusterId, host.epoch, save.meta());
+            assertEquals(states.computeIfAbsent(position, first -> data), data, "different states at one index");
+            host.log.orElseThrow().saveSnapshot(save.meta(), data);
             cluster.post(host.id, new Input.SnapshotSaved(save.meta()));
         } catch (LogStalledException e) {
             cluster.post(host.id, new Input.SnapshotFailed(String.valueOf(e.getMessage())));
@@ -230,6 +238,9 @@ final class SimRuntime {
     }
 
     private void formCluster(SimHost host, ClusterEntry formed) {
+        if (host.disk instanceof SimDisk) {
+            Faults.repairDisk(host); // the real node would have to be restarted
+        }
         host.log.ifPresent(LocalCluster::close);
         var initial = OfflineLogSurvey.of(
                         formed.clusterId(), LocalCluster.open(host).recovered())

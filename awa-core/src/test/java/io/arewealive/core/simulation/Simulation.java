@@ -75,6 +75,8 @@ final class Simulation {
             faults.inject();
             progress.check();
             clients.check();
+            running().forEach(host -> process(host).request(Input.TakeSnapshot::new, done -> {})); // for comparison
+            cluster.run(Duration.ofMillis(50));
             return this;
         } catch (RuntimeException | AssertionError e) {
             String when = "-Dtest.cluster.seed=" + seed + " at " + cluster.nanos() / MILLI + " ms: ";

@@ -16,8 +16,7 @@ record ClockRange(long earliestMillis, long latestMillis) {
             }
             MachineContext.RoundTrip measured = context.roundTrips.get(peer.id());
             if (measured != null) {
-                // Unlike the measured offset, this remains valid if the clock of this node is set.
-                long atMost = measured.wallMillis() + (context.now.nanos() - measured.sentNanos()) / 1_000_000;
+                long atMost = measured.latestMillisAt(context.now);
                 earliest = Math.min(earliest, atMost - (long) Math.ceil(measured.latencyMillis()));
                 latest = Math.max(latest, atMost);
             } else if (context.raft.membership().isVoter(peer.id())) {

@@ -5,7 +5,9 @@ import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Takes over the states of distant nodes from the failure decisions in the log or, without a quorum, from the observations that neighbours pass
@@ -22,6 +24,7 @@ final class DistantNodes {
     private final QuorumReturn quorumReturn;
     private final OwnSideReturn ownSide;
     private final Map<NodeId, Decision> decisionsSeen = new HashMap<>();
+    private final Set<NodeId> postponed = new HashSet<>();
 
     /** Identifies a failure decision: each outage has its own beginning. */
     private record Decision(NodeState state, long awaySinceMillis) {}
@@ -34,22 +37,30 @@ final class DistantNodes {
         this.ownSide = new OwnSideReturn(context, quorumReturn);
     }
 
-    /** Takes over the failure decisions. Call only while this node has caught up with the log. */
+    /** Takes over the failure decisions; without a quorum, only those that were postponed. Call once this node has caught up with the log. */
     void followLog() {
         boolean isRejoining = quorumReturn.isRejoining();
         // The new leader is about to record the losses that neighbours have passed on during the election.
         boolean keepsLosses = quorumReturn.isRepairing();
         ownSide.update();
         decisionsSeen.keySet().retainAll(context.liveness.nodes());
+        postponed.retainAll(context.liveness.nodes());
         for (Peer peer : context.liveness.peers()) {
             context.state.nodeCondition(peer.id()).ifPresent(condition -> {
                 if ((isRejoining && peer.state() != NodeState.UNKNOWN) || ownSide.isAwaited(peer.id())) {
+                    postponed.add(peer.id());
+                    return;
+                }
+                if (!postponed.remove(peer.id()) && !context.raft.quorum()) {
                     return;
                 }
                 var decision = new Decision(condition.state(), condition.awaySinceMillis());
                 Decision before = decisionsSeen.put(peer.id(), decision);
                 boolean isNew = before != null && !before.equals(decision);
-                if (isNew || !keepsLosses || peer.state() != NodeState.OFFLINE) {
+                boolean applies = context.raft.quorum()
+                        ? isNew || !keepsLosses || peer.state() != NodeState.OFFLINE
+                        : isNew && !context.relayedObservations.containsKey(peer.id());
+                if (applies) {
                     takeOver(new Observation(peer.id(), condition.state(), condition.reason()), isNew);
                 }
             });

@@ -185,7 +185,7 @@ final class LargeClusterMonitoring {
         neighbours.select(examined);
         relay.setActive(isActive && !hasQuorum); // a neighbour may still count more than six nodes if this one does not
         long transitions = presence.transitionCount();
-        if (hasQuorum) {
+        if (context.caughtUp) {
             distantNodes.followLog();
         }
         if (transitions != presence.transitionCount()) {

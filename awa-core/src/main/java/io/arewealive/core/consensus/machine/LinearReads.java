@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.raft.Incarnation;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.step.CapturedState;
@@ -52,7 +53,7 @@ final class LinearReads {
     private final Map<Long, RequestedBatch> asked = new LinkedHashMap<>();
     private final List<ReadyBatch> ready = new ArrayList<>();
     private final Map<Long, RemoteRead> remoteReads = new LinkedHashMap<>();
-    private long lastToken = FIRST_TOKEN;
+    private long lastToken;
     private int size;
     private long retryAtNanos = Long.MAX_VALUE;
     private long earliestDeadlineNanos = Long.MAX_VALUE;
@@ -60,6 +61,8 @@ final class LinearReads {
     LinearReads(MachineContext context, Quorum quorum) {
         this.context = context;
         this.quorum = quorum;
+        // Replies to earlier starts may still arrive.
+        this.lastToken = FIRST_TOKEN + (Incarnation.count(context.setup.incarnation()) % (1 << 20) << 40);
     }
 
     /** Starts a read for a caller on this node. */

@@ -123,7 +123,22 @@ final class MachineContext {
     private List<RaftInput> raftInputs = new ArrayList<>();
 
     /** Latency and clock offset of a node, when the request was sent that measured them, and the wall-clock time in the reply. */
-    record RoundTrip(double latencyMillis, double clockOffsetMillis, long sentNanos, long wallMillis) {}
+    record RoundTrip(double latencyMillis, double clockOffsetMillis, long sentNanos, long wallMillis) {
+        private static final long MAX_DRIFT_MILLIS = 250;
+
+        /** Returns what the clock of that node shows now at most. */
+        long latestMillisAt(Now now) {
+            return wallMillis + (now.nanos() - sentNanos) / 1_000_000;
+        }
+
+        /** Returns the measured offset, corrected if the clock of this node has been set since. */
+        double clockOffsetAt(Now now) {
+            double current = latestMillisAt(now) - latencyMillis / 2 - now.wallMillis();
+            return Math.abs(current - clockOffsetMillis) > MAX_DRIFT_MILLIS + latencyMillis
+                    ? current
+                    : clockOffsetMillis;
+        }
+    }
 
     /** When the facts of a node were reported, and by how many changes its table was behind then. */
     record FactsReceipt(long atNanos, long lag) {}
@@ -301,6 +316,19 @@ final class MachineContext {
     /** Returns by how many changes the table of another node is behind that of this one. */
     long lagOf(NodeFacts reported) {
         return Math.max(0, state.table().version() - reported.version());
+    }
+
+    /** Returns whether a node has not reported a failure of its disk. */
+    boolean canWrite(NodeId id) {
+        NodeFacts known = facts.get(id);
+        return known == null || known.disk() == DiskState.WORKS;
+    }
+
+    /** Returns the tie-breaker of a node; an unreachable one while it is not known. */
+    TieBreakerPlace tieBreakerOf(NodeId id) {
+        return id.equals(self())
+                ? tieBreaker
+                : Optional.ofNullable(facts.get(id)).map(NodeFacts::tieBreaker).orElse(TieBreakerPlace.AWAY);
     }
 
     List<NodeId> heartbeatReceivers() {

@@ -95,15 +95,16 @@ public final class NodeMachine {
         this.gracefulLeave = new GracefulLeave(context, duties, quorum);
         this.databaseUpdates = new DatabaseUpdates(context);
         this.epochs = new Epochs(context);
-        this.problems =
-                new StatusProblems(context, quorum, search.status(), refusals, databaseUpdates, epochs, twoNodeQuorum);
+        this.ownRowUpdates = new OwnRowUpdates(context, submissions, duties);
+        this.problems = new StatusProblems(
+                context, quorum, search.status(), refusals, databaseUpdates, epochs, ownRowUpdates, twoNodeQuorum);
         this.statusBuilder = new StatusBuilder(context, quorum, problems);
         this.publisher = new SnapshotPublisher(context, statusBuilder);
         this.presence = new NodePresence(context, statusPolling, duties);
         this.routing = new TreeRouting(context);
         this.largeCluster = new LargeClusterMonitoring(context, statusPolling, presence, duties, confirmation, routing);
         this.alertTimers = new AlertTimers(context, submissions, duties, presence);
-        this.ownRowUpdates = new OwnRowUpdates(context, submissions, duties, problems);
+
         this.linearReads = new LinearReads(context, quorum);
         this.leaseExpiry = new LeaseExpiry(context, submissions, duties);
         this.keepAlives = new LeaseKeepAlives(context, submissions, leaseExpiry);

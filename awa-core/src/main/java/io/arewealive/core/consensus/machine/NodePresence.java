@@ -17,6 +17,7 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,8 @@ final class NodePresence {
     /** After this time the connection to a lost node is closed, because TCP would try it again only seconds after a partition has ended. */
     private static final long LASTING_LOSS_MILLIS = 2_000;
 
+    private static final long CATCH_UP_REPEAT_NANOS = Duration.ofSeconds(2).toNanos();
+
     private final MachineContext context;
     private final StatusPolling statusPolling;
     private final LeaderDuties duties;
@@ -53,6 +56,7 @@ final class NodePresence {
     private boolean sendsHeartbeatsToAll;
     private OptionalLong catchUpIndex = OptionalLong.empty();
     private Optional<NodeId> catchUpSource = Optional.empty();
+    private long catchUpAskedNanos;
 
     NodePresence(MachineContext context, StatusPolling statusPolling, LeaderDuties duties) {
         this.context = context;
@@ -159,7 +163,7 @@ final class NodePresence {
     /**
      * Determines whether this node has caught up: it must have applied what the leader had in its log. Any of that may have been acknowledged,
      * including entries that a new leader found there and has not applied itself. Raft messages to voters do not contain this position, so a
-     * newly known leader is asked for it at once.
+     * newly known leader is asked for it at once, and again in case the reply is lost.
      */
     void updateCaughtUp() {
         if (context.raft.quorum()) {
@@ -169,8 +173,10 @@ final class NodePresence {
             return;
         }
         Optional<NodeId> leader = context.raft.leader().filter(node -> context.inCluster);
-        if (leader.isPresent() && !leader.equals(catchUpSource)) {
+        boolean isRepeated = !context.isLeader() && context.now.nanos() - catchUpAskedNanos >= CATCH_UP_REPEAT_NANOS;
+        if (leader.isPresent() && (!leader.equals(catchUpSource) || isRepeated)) {
             catchUpSource = leader;
+            catchUpAskedNanos = context.now.nanos();
             if (context.isLeader()) {
                 catchUpIndex = OptionalLong.of(context.raft.lastIndex());
             } else {

@@ -21,16 +21,16 @@ final class OwnRowUpdates {
     private final MachineContext context;
     private final CommandSubmissions submissions;
     private final LeaderDuties duties;
-    private final StatusProblems problems;
+
     private Optional<CommandId> pendingCommand = Optional.empty();
     private long nextAttemptNanos;
+    private Optional<String> refusal = Optional.empty();
 
-    OwnRowUpdates(
-            MachineContext context, CommandSubmissions submissions, LeaderDuties duties, StatusProblems problems) {
+    OwnRowUpdates(MachineContext context, CommandSubmissions submissions, LeaderDuties duties) {
         this.context = context;
         this.submissions = submissions;
         this.duties = duties;
-        this.problems = problems;
+
         this.nextAttemptNanos = context.now.nanos();
     }
 
@@ -80,14 +80,20 @@ final class OwnRowUpdates {
             return;
         }
         pendingCommand = Optional.empty();
-        Optional<String> refusal =
-                applied.outcome().filter(outcome -> !outcome.isDone()).map(Outcome::message);
-        problems.announceRefusal(refusal);
-        refusal.ifPresent(message -> {
-            context.emit(new Effect.LogLine(
-                    Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message));
-            nextAttemptNanos = context.now.nanos() + 60 * RETRY_NANOS;
-        });
+        Optional<String> before = refusal;
+        refusal = applied.outcome().filter(outcome -> !outcome.isDone()).map(Outcome::message);
+        refusal.filter(message -> !refusal.equals(before))
+                .ifPresent(message -> context.emit(new Effect.LogLine(
+                        Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));
+        if (refusal.isPresent()) {
+            // Without a row this node cannot work, and its predecessor may be about to count as lost.
+            nextAttemptNanos = context.now.nanos() + (context.isInTable() ? 60 : 3) * RETRY_NANOS;
+        }
         context.changedNow();
+    }
+
+    /** Returns why the cluster has refused the entry of this node. */
+    Optional<String> refusal() {
+        return refusal;
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reports in advance which node's loss would stop the cluster, and how to prevent that. This is information and not a warning, because a cluster
@@ -22,27 +23,55 @@ final class RedundancyReport {
         this.context = context;
     }
 
-    /** Returns the hint; empty if the cluster survives the loss of any single node, and while it has another problem or the voters are changing. */
+    /** Returns the hint; empty if the voters allow the loss of any single node. {@link TwoNodeQuorum} reports problems of the tie-breaker. */
     Optional<Problem> hint() {
         Membership membership = context.raft.membership();
-        if (membership.voters().size() == 2 && membership.outgoing().size() == 1) {
-            String former = context.nameOf(membership.outgoing().first());
-            return hint(
-                    "the loss of " + former + " would stop all writes: the second node is just becoming a voter",
-                    "wait a moment");
-        }
-        if (membership.isJoint() || membership.voters().isEmpty() || !context.raft.quorum()) {
-            return Optional.empty();
-        }
         Set<NodeId> voters = membership.voters();
-        List<NodeId> online = voters.stream().filter(context::isOnline).toList();
-        boolean isPair = voters.size() == 2
-                && online.size()
-                        == 2; // the tie-breaker decides which one continues; TwoNodeQuorum reports its problems
-        if (isPair || (online.isEmpty() && voters.size() > 1) || online.size() > voters.size() / 2 + 1) {
-            return Optional.empty();
+        List<NodeId> needed = Stream.concat(neededOf(voters), neededOf(membership.outgoing()))
+                .distinct()
+                .toList();
+        if (needed.isEmpty()) {
+            return voters.size() == 2 || membership.outgoing().size() == 2 ? forPair(membership) : Optional.empty();
         }
-        return voters.size() == 1 ? forSingleVoter(voters.iterator().next()) : forBareMajority(voters, online);
+        if (membership.isJoint()) {
+            return duringChange(needed);
+        }
+        return voters.size() == 1 ? forSingleVoter(needed.get(0)) : forBareMajority(voters, needed);
+    }
+
+    /** Returns the voters without which the others cannot decide. */
+    private Stream<NodeId> neededOf(Set<NodeId> voters) {
+        List<NodeId> working =
+                voters.stream().filter(id -> voters.size() == 1 || works(id)).toList();
+        int quorum = voters.size() == 2 ? 1 : voters.size() / 2 + 1;
+        return working.size() > quorum ? Stream.empty() : working.stream();
+    }
+
+    /** The log counts, too, because the state of a distant node may be outdated here. */
+    private boolean works(NodeId id) {
+        return context.isOnline(id) && context.canWrite(id) && (!context.isLargeCluster || context.isOnlineInLog(id));
+    }
+
+    private Optional<Problem> duringChange(List<NodeId> needed) {
+        return hint(
+                "the loss of " + names(needed, " or ") + " would stop all writes until the voters have changed",
+                "wait a moment");
+    }
+
+    private Optional<Problem> forPair(Membership membership) {
+        if (membership.isJoint()) {
+            return duringChange(
+                    List.copyOf(membership.voters().size() == 2 ? membership.voters() : membership.outgoing()));
+        }
+        return membership.voters().stream()
+                .filter(id ->
+                        !id.equals(context.self()) && !context.tieBreakerOf(id).isReached())
+                .map(context::nameOf)
+                .findFirst()
+                .flatMap(name -> hint(
+                        "the loss of a node would stop all writes: " + name
+                                + " cannot use the tie-breaker (awa.witness)",
+                        "run awa status on " + name + " to see the reason"));
     }
 
     private Optional<Problem> forSingleVoter(NodeId voter) {
@@ -52,7 +81,7 @@ final class RedundancyReport {
                 .toList();
         long couldVote = others.stream().filter(node -> node.votes().mayVote()).count();
         if (couldVote >= 2 && context.tuning.votersMax() > 1) {
-            return Optional.empty(); // they become voters as soon as they have caught up
+            return duringChange(List.of(voter)); // they become voters as soon as they have caught up
         }
         String name = context.nameOf(voter);
         if (rows.size() <= 1) {

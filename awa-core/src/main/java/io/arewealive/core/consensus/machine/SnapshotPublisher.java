@@ -54,7 +54,8 @@ final class SnapshotPublisher {
                 new NodeSnapshot.Keys(
                         context.state.kv(), context.state.replicatedSettings().kvMaxBytes(), context.freshness),
                 log,
-                packageHosts());
+                packageHosts(),
+                publishedNanos);
     }
 
     private Map<NodeId, Long> packageHosts() {

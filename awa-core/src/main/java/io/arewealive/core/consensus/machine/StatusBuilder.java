@@ -144,7 +144,8 @@ final class StatusBuilder {
                                 ? receipt.map(MachineContext.FactsReceipt::lag)
                                 : facts.map(f -> Math.max(0, highest - f.version()))),
                 reach.map(r -> OptionalDouble.of(r.latencyMillis())).orElseGet(OptionalDouble::empty),
-                reach.map(r -> OptionalDouble.of(r.clockOffsetMillis())).orElseGet(OptionalDouble::empty),
+                reach.map(r -> OptionalDouble.of(isDistant ? r.clockOffsetMillis() : r.clockOffsetAt(context.now)))
+                        .orElseGet(OptionalDouble::empty),
                 peer.filter(p -> p.lastHeartbeatMillis() > 0).map(p -> Instant.ofEpochMilli(p.lastHeartbeatMillis())),
                 since(id, state, peer.map(Peer::sinceMillis).orElse(startedMillis)),
                 state == NodeState.ONLINE

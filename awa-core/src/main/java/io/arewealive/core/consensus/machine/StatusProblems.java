@@ -27,6 +27,7 @@ final class StatusProblems {
 
     private static final String CHECK_THIS_NODE = "check this node first: see the problem reported for the network";
     static final double CLOCK_OFFSET_MILLIS = 1_000;
+    private static final int MAX_ELECTION_TIMEOUTS = 4;
     private static final long STARTUP_GRACE_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final MachineContext context;
@@ -35,13 +36,13 @@ final class StatusProblems {
     private final RefusedPeers refusedPeers;
     private final DatabaseUpdates databaseUpdates;
     private final Epochs epochs;
+    private final OwnRowUpdates ownRowUpdates;
     private final TwoNodeQuorum twoNodeQuorum;
     private final RedundancyReport redundancyReport;
     private final CapacityCheck capacityCheck;
     private String logFailure = "";
     private Optional<String> logConflict = Optional.empty();
     private Optional<String> snapshotFailure = Optional.empty();
-    private Optional<String> announceRefusal = Optional.empty();
 
     StatusProblems(
             MachineContext context,
@@ -50,6 +51,7 @@ final class StatusProblems {
             RefusedPeers refusedPeers,
             DatabaseUpdates databaseUpdates,
             Epochs epochs,
+            OwnRowUpdates ownRowUpdates,
             TwoNodeQuorum twoNodeQuorum) {
         this.context = context;
         this.quorum = quorum;
@@ -57,6 +59,7 @@ final class StatusProblems {
         this.refusedPeers = refusedPeers;
         this.databaseUpdates = databaseUpdates;
         this.epochs = epochs;
+        this.ownRowUpdates = ownRowUpdates;
         this.twoNodeQuorum = twoNodeQuorum;
         this.redundancyReport = new RedundancyReport(context);
         this.capacityCheck = new CapacityCheck(context);
@@ -73,10 +76,6 @@ final class StatusProblems {
 
     void snapshotFailed(Optional<String> reason) {
         snapshotFailure = reason;
-    }
-
-    void announceRefusal(Optional<String> message) {
-        announceRefusal = message;
     }
 
     /** Records a refused message. Returns a line for the log if one is due. */
@@ -112,7 +111,8 @@ final class StatusProblems {
                         "store",
                         "the database cannot be written, everything else continues: " + reason,
                         "fix the cause, such as a full disk; writing is retried automatically")));
-        announceRefusal
+        ownRowUpdates
+                .refusal()
                 .or(() -> context.refusal)
                 .ifPresent(
                         message -> found.add(
@@ -181,11 +181,7 @@ final class StatusProblems {
         if (!quorum.isPresent() && !early) {
             found.add(
                     quorum.isReachable()
-                            ? new Problem(
-                                    Severity.WARNING,
-                                    "cluster",
-                                    "no leader is known at the moment",
-                                    "an election usually ends within a second; if this persists, check the logs of the voters")
+                            ? noLeader()
                             : new Problem(
                                     Severity.CRITICAL,
                                     "cluster",
@@ -204,6 +200,23 @@ final class StatusProblems {
         } else if (!early) {
             redundancyReport.hint().ifPresent(found::add);
         }
+    }
+
+    private Problem noLeader() {
+        long sinceNanos = context.freshness.currentAtNanos().orElse(context.startedNanos);
+        if (context.now.nanos() - sinceNanos
+                < MAX_ELECTION_TIMEOUTS * context.tuning.raft().electionMax().toNanos()) {
+            return new Problem(
+                    Severity.WARNING,
+                    "cluster",
+                    "no leader is known at the moment",
+                    "an election usually ends within a second; if this persists, check the logs of the voters");
+        }
+        return new Problem(
+                Severity.CRITICAL,
+                "cluster",
+                "no quorum: enough voters can be reached, but they elect no leader; they cannot vote, do not reach each other, or need further voters",
+                "run awa status on the voters, which know the cause");
     }
 
     private boolean expectsOthers() {

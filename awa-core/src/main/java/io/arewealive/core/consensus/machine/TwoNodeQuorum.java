@@ -6,7 +6,6 @@ import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Effect;
-import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.TieBreakerAnswer;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
@@ -26,7 +25,8 @@ import java.util.TreeMap;
  * <ol>
  *   <li>While the record says <em>both</em>, every decision needs both disks. Whichever node remains therefore has everything that was decided.
  *   <li>A node that loses the other one writes its own name into the record, and decides alone once the tie-breaker has confirmed the write. The
- *       other one, isolated but alive, finds that name there and decides nothing.
+ *       other one, isolated but alive, finds that name there and decides nothing. Just before, it writes <em>both</em> once more: a tie-breaker that
+ *       hangs could otherwise apply the claim much later, when the other node is back and this one is lost.
  *   <li>When the other node is back and has nearly caught up, each decision needs both again. Once it has everything that was decided alone, the
  *       record is set to <em>both</em>. Only the node named in the record may do that: as the leader, or as a follower of the other one.
  * </ol>
@@ -67,7 +67,11 @@ final class TwoNodeQuorum {
     /** Whether Raft currently uses the right to decide alone. */
     private boolean decidesAlone;
 
+    /** Whether the tie-breaker has confirmed a write in this step. */
+    private boolean hasJustWritten;
+
     private boolean wasLost;
+    private Membership membership = Membership.none();
     private long jointTerm = -1;
     private long jointFromIndex;
     private Optional<String> problem = Optional.empty();
@@ -100,7 +104,6 @@ final class TwoNodeQuorum {
             return;
         }
         pendingRequest = Optional.empty();
-        problem = Optional.empty();
         if (answer instanceof TieBreakerAnswer.Found found) {
             found(found);
         } else if (answer instanceof TieBreakerAnswer.Written) {
@@ -142,6 +145,7 @@ final class TwoNodeQuorum {
 
     private void written(Request request, TieBreakerRecord now) {
         record = Optional.of(now);
+        hasJustWritten = true;
         isRecordKnown = true;
         boolean isBehind = isRecordOutdated();
         highest = newest(highest, record);
@@ -170,6 +174,11 @@ final class TwoNodeQuorum {
         if (!context.tieBreaker.isGiven() || !context.inCluster) {
             return;
         }
+        if (!membership.equals(context.raft.membership())) {
+            membership = context.raft.membership();
+            jointTerm = -1; // the other node needs this entry, too
+            readSoon();
+        }
         Optional<NodeId> other = other();
         if (soloRight.isPresent()
                 && !soloRight.equals(other.map(it -> new SoloRight(it, context.raft.remoteUpdates())))) {
@@ -190,6 +199,12 @@ final class TwoNodeQuorum {
         boolean isNewlyLost = isLost && !wasLost; // it may have changed the record shortly before
         wasLost = isLost;
         Optional<TieBreakerRecord> next = isRecordKnown ? other.flatMap(this::nextRecord) : Optional.empty();
+        hasJustWritten = false;
+        boolean needsWrite = next.isPresent() || (other.filter(this::isDoubtful).isPresent() && !isRecordOutdated());
+        if (isRecordKnown && !needsWrite) { // a tie-breaker that answers only reads is of no use
+            problem = Optional.empty();
+            reached(place);
+        }
         if (next.isPresent()) {
             write(next.get());
         } else if (isNewlyLost || nextReadNanos() - context.now.nanos() <= 0) {
@@ -199,10 +214,10 @@ final class TwoNodeQuorum {
 
     /** Returns the other voter if there are exactly two. During a change of voters, returns it if the record applies to one of the two sets. */
     private Optional<NodeId> other() {
-        Membership membership = context.raft.membership();
-        for (Set<NodeId> voters : List.of(membership.voters(), membership.outgoing())) {
-            boolean isMeant = !membership.isJoint()
-                    || record.filter(it -> it.isOf(voters)).isPresent();
+        Membership current = context.raft.membership();
+        for (Set<NodeId> voters : List.of(current.voters(), current.outgoing())) {
+            boolean isMeant =
+                    !current.isJoint() || record.filter(it -> it.isOf(voters)).isPresent();
             if (voters.size() == 2 && voters.contains(context.self()) && isMeant) {
                 return voters.stream().filter(id -> !id.equals(context.self())).findFirst();
             }
@@ -244,10 +259,10 @@ final class TwoNodeQuorum {
             return Optional.empty();
         }
         boolean isMine = named.isPresent();
-        boolean isDoubtful = record.filter(it -> isAbout(it, other) && it.number() < unconfirmedNumber)
-                .isPresent();
+        boolean isDoubtful = isDoubtful(other);
         if (soloRight.isEmpty() && mayClaim(other) && (isLost(other) || (isMine && !canDecide(other)))) {
-            return Optional.of(nextRecord(other, Optional.of(context.self())));
+            boolean isFirstStep = !isMine && !isRecordOutdated() && !hasJustWritten;
+            return Optional.of(nextRecord(other, isFirstStep ? Optional.empty() : Optional.of(context.self())));
         }
         boolean isFirst = record.filter(it -> isAbout(it, other)).isEmpty();
         if (isFirst && !hasSameTieBreaker(other)) {
@@ -261,11 +276,15 @@ final class TwoNodeQuorum {
         return mayEnd && !isSaid ? Optional.of(both) : Optional.empty();
     }
 
+    /** Returns whether a write of this node may still arrive. */
+    private boolean isDoubtful(NodeId other) {
+        return record.filter(it -> isAbout(it, other) && it.number() < unconfirmedNumber)
+                .isPresent();
+    }
+
     /** Returns whether both nodes use the same tie-breaker. With different ones, both could continue alone. */
     private boolean hasSameTieBreaker(NodeId other) {
-        return Optional.ofNullable(context.facts.get(other))
-                .map(NodeFacts::tieBreaker)
-                .equals(Optional.of(place));
+        return context.tieBreakerOf(other).equals(place);
     }
 
     private TieBreakerRecord nextRecord(NodeId other, Optional<NodeId> alone) {
@@ -336,21 +355,16 @@ final class TwoNodeQuorum {
     }
 
     private boolean isAvailable(NodeId other) {
-        return stateOf(other) == NodeState.ONLINE && canWrite(other);
+        return stateOf(other) == NodeState.ONLINE && context.canWrite(other);
     }
 
     private NodeState stateOf(NodeId other) {
         return context.liveness.peer(other).map(Peer::state).orElse(NodeState.UNKNOWN);
     }
 
-    private boolean canWrite(NodeId other) {
-        NodeFacts facts = context.facts.get(other);
-        return facts == null || facts.disk() == DiskState.WORKS;
-    }
-
     private boolean isLost(NodeId other) {
         return switch (stateOf(other)) {
-            case ONLINE, SUSPECT -> !canWrite(other);
+            case ONLINE, SUSPECT -> !context.canWrite(other);
             case OFFLINE, LEFT -> true;
             case UNKNOWN -> context.now.nanos() - context.startedNanos > FIRST_HEARTBEAT_TIMEOUT_NANOS;
         };

@@ -1,8 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.raft.RaftView;
-import io.arewealive.core.consensus.step.DiskState;
-import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
@@ -23,8 +21,8 @@ import java.util.TreeSet;
  *
  * <ul>
  *   <li>One voter becomes three when two more nodes have caught up. It does not become two, since the loss of either would stop the cluster,
- *       unless only two nodes may vote and both reach a tie-breaker. They remain two as long as both have one configured, whether they reach it
- *       or not, and until a third node has caught up.
+ *       unless both reach a tie-breaker. They remain two as long as both have one configured, whether they reach it
+ *       or not, and until a third node has caught up. If one of the two is away then, the third node takes its place.
  *   <li>A voter that is about to stop is replaced by a full node that has caught up. If there is none, a permanent node remains a voter, since it
  *       will return: any majority of those who voted can continue, in whatever order they were stopped.
  *   <li>An ephemeral node that stops, and a node whose table entry was deleted, always lose their vote. The number of voters then shrinks to the
@@ -62,6 +60,11 @@ final class VoterSelection {
         Set<NodeId> now = raft.membership().voters();
         updateAbsences(now);
         List<NodeId> candidates = findCandidates(now, leaving, lagAllowed);
+        if (now.size() == 2 && !awaySince.isEmpty() && !candidates.isEmpty()) {
+            // The absent node goes first. In a single change, the new one could get the longer log, with which neither
+            // can be elected.
+            return raft.isAlone() ? Optional.of(Set.of(context.self())) : Optional.empty();
+        }
         Set<NodeId> wanted = new TreeSet<>(now);
         boolean mustShrink =
                 wanted.removeIf(id -> !mayVote(id) || (leaving.contains(id) && !Roles.keepsVote(context, id)));
@@ -83,43 +86,25 @@ final class VoterSelection {
         if (wanted.size() >= odd(max)) {
             preferAdded(wanted, candidates);
         }
-        shrinkTo(wanted, Math.max(1, odd(Math.min(wanted.size(), max))));
-        if (wanted.size() == 1 && max > 1) {
-            secondVoter(wanted, now, leaving, lagAllowed).ifPresent(wanted::add);
+        Set<NodeId> available = new TreeSet<>(wanted);
+        available.addAll(candidates);
+        if (available.size() == 2
+                && max > 1
+                && available.stream().allMatch(id -> fitsPair(id, available.equals(now)))) {
+            wanted = available;
+        } else {
+            shrinkTo(wanted, Math.max(1, odd(Math.min(wanted.size(), max))));
         }
         return wanted.isEmpty() || wanted.equals(now) ? Optional.empty() : Optional.of(wanted);
     }
 
-    /** Returns the second voter beside a single one, if a tie-breaker can decide which of the two continues without the other. */
-    private Optional<NodeId> secondVoter(Set<NodeId> one, Set<NodeId> now, Set<NodeId> leaving, int lagAllowed) {
-        boolean isWorkingPair = now.size() == 2 && now.stream().allMatch(id -> context.isOnline(id) && mayVote(id));
-        List<NodeId> eligible = context.state.table().view().nodes().stream()
-                .filter(node -> node.claimed() && node.votes().mayVote() && !node.witness())
-                .map(Node::id)
-                .filter(id -> !isWorkingPair || now.contains(id))
-                .toList();
-        if (eligible.size() != 2 || !eligible.containsAll(one)) {
-            return Optional.empty();
-        }
-        boolean isPair = now.containsAll(eligible);
-        Set<NodeId> ready = isPair ? now : new TreeSet<>(findCandidates(now, leaving, lagAllowed));
-        return eligible.stream()
-                .filter(id -> !one.contains(id) && ready.contains(id))
-                .filter(id -> !leaving.contains(id) || Roles.keepsVote(context, id))
-                .filter(id -> eligible.stream().allMatch(each -> hasWitness(each, isPair)))
-                .findFirst();
-    }
-
-    /**
-     * Returns whether a node has the required tie-breaker. To become a pair, both nodes must reach the same one; to remain one, it is enough that
-     * both have one configured.
-     */
-    private boolean hasWitness(NodeId id, boolean isPair) {
-        NodeFacts facts = context.facts.get(id);
-        TieBreakerPlace place = id.equals(context.self())
-                ? context.tieBreaker
-                : facts == null ? TieBreakerPlace.AWAY : facts.tieBreaker();
-        return isPair ? place.isGiven() : place.isReached() && place.equals(context.tieBreaker);
+    /** To become a pair, both nodes must work and reach the same tie-breaker; to remain one, it is enough that both have one configured. */
+    private boolean fitsPair(NodeId id, boolean isPair) {
+        TieBreakerPlace place = context.tieBreakerOf(id);
+        return !isWitness(id)
+                && (isPair
+                        ? place.isGiven()
+                        : place.isReached() && place.equals(context.tieBreaker) && !awaySince.containsKey(id));
     }
 
     private void replaceWitnesses(Set<NodeId> wanted, List<NodeId> candidates) {
@@ -173,7 +158,7 @@ final class VoterSelection {
                     && !leaving.contains(node.id())
                     && mayVote(node.id())
                     && context.isOnline(node.id())
-                    && canWrite(node.id())
+                    && context.canWrite(node.id())
                     && caughtUp) {
                 candidates.add(node.id());
             }
@@ -185,7 +170,7 @@ final class VoterSelection {
     private void updateAbsences(Set<NodeId> voters) {
         awaySince.keySet().retainAll(voters);
         for (NodeId id : voters) {
-            if (context.isOnline(id) && canWrite(id)) {
+            if (context.isOnline(id) && context.canWrite(id)) {
                 awaySince.remove(id);
             } else {
                 awaySince.putIfAbsent(id, context.now.nanos());
@@ -217,11 +202,6 @@ final class VoterSelection {
 
     private boolean isWitness(NodeId id) {
         return Roles.isWitness(context, id);
-    }
-
-    private boolean canWrite(NodeId id) {
-        NodeFacts facts = context.facts.get(id);
-        return facts == null || facts.disk() == DiskState.WORKS;
     }
 
     private static int odd(int number) {

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param keys the key-value store
  * @param log the replicated log
  * @param packageHosts the last known incarnations of the other nodes that are set up to run failover packages
+ * @param publishedNanos the time of the status by the monotonic clock
  */
 public record NodeSnapshot(
         ClusterStatus status,
@@ -32,7 +33,8 @@ public record NodeSnapshot(
         long lastLocalEvent,
         Keys keys,
         LogSummary log,
-        Map<NodeId, Long> packageHosts) {
+        Map<NodeId, Long> packageHosts,
+        long publishedNanos) {
 
     /**
      * The replicated log.

@@ -36,7 +36,7 @@ public record ControllerContext(
 
     /** Returns the time of the cluster: that of most nodes, so that a single wrong clock has no effect. */
     public Instant clusterTime() {
-        return wall.get().plusMillis(MajorityClock.offsetMillis(snapshot.get().status()));
+        return MajorityClock.timeAt(snapshot.get(), nanos.getAsLong(), wall.get());
     }
 
     /** Submits a write, and waits for its outcome. */

@@ -1,11 +1,13 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
+import java.time.Instant;
 import java.util.stream.DoubleStream;
 
 /**
- * The median of the clocks of all online nodes, so that a single wrong clock does not start jobs. Of an even number of clocks the earlier
+ * The median of the clocks of this node and the online ones that it monitors, so that a single wrong clock does not start jobs. Of an even number of clocks the earlier
  * of the two middle ones counts, so that no job starts too early.
  */
 public final class MajorityClock {
@@ -17,12 +19,24 @@ public final class MajorityClock {
 
     /** Returns the difference between that time and the clock of this node, in milliseconds. */
     public static long offsetMillis(ClusterStatus status) {
+        return offsetMillis(status, 0);
+    }
+
+    /** Returns that time, even if the clock of this node has been set since the snapshot. */
+    public static Instant timeAt(NodeSnapshot snapshot, long nanos, Instant wall) {
+        Instant expected = snapshot.status().takenAt().plusNanos(nanos - snapshot.publishedNanos());
+        return wall.plusMillis(offsetMillis(snapshot.status(), wall.toEpochMilli() - expected.toEpochMilli()));
+    }
+
+    private static long offsetMillis(ClusterStatus status, long ownJumpMillis) {
         double[] offsets = DoubleStream.concat(
                         DoubleStream.of(0),
                         status.nodes().stream()
                                 .filter(node -> node.state() == NodeState.ONLINE
                                         && !node.id().equals(status.viewerId()))
-                                .flatMapToDouble(node -> node.clockOffsetMillis().stream()))
+                                .filter(node -> node.reportedBy().isEmpty())
+                                .flatMapToDouble(node -> node.clockOffsetMillis().stream())
+                                .map(offset -> offset - ownJumpMillis))
                 .sorted()
                 .toArray();
         long middle = Math.round(offsets[(offsets.length - 1) / 2]);

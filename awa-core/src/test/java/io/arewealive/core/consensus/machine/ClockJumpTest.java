@@ -2,11 +2,19 @@ package io.arewealive.core.consensus.machine;
 
 import static io.arewealive.core.simulation.LocalCluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.failover.leadership.ControllerContext;
+import io.arewealive.core.records.ReplicatedRecords;
+import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Long timeouts do not depend on the wall clock, which administrators and time servers adjust. */
@@ -42,6 +50,32 @@ class ClockJumpTest {
         cluster.run(Duration.ofMinutes(3));
 
         assertEquals(1, rows());
+    }
+
+    @Test
+    void jumpOfOwnClockNeverChangesTheTimeOfTheCluster() {
+        IntStream.of(1, 2, 3).forEach(number -> cluster.start(number, number == 1));
+        cluster.run(Duration.ofSeconds(5));
+        var host = cluster.host(2);
+        var records = new ReplicatedRecords(() -> host.snapshot().keys().view(), new KeyHistory());
+        var context = new ControllerContext(
+                1,
+                host::snapshot,
+                records,
+                (command, timeout, then) -> {},
+                Optional.empty(),
+                cluster::nanos,
+                () -> Instant.ofEpochMilli(cluster.now(host).wallMillis()));
+
+        for (int hours : List.of(5, -5, 0)) {
+            host.clockMillis = Duration.ofHours(hours).toMillis();
+            for (int i = 0; i < 40; i++) {
+                long error =
+                        context.clusterTime().toEpochMilli() - cluster.now().wallMillis();
+                assertTrue(Math.abs(error) < 100, error + " ms");
+                cluster.run(Duration.ofMillis(100));
+            }
+        }
     }
 
     private int rows() {

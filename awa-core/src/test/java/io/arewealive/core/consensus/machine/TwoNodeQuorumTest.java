@@ -290,6 +290,52 @@ class TwoNodeQuorumTest {
         }
     }
 
+    @Test
+    void lateClaimOfLostNodeDoesNotBlockTheOther() {
+        pauseWhileTieBreakerHangs();
+        cluster.kill(1);
+        cluster.run(Duration.ofSeconds(20));
+
+        assertInstanceOf(Outcome.Done.class, set(2, "alone"));
+    }
+
+    @Test
+    void bothReportTieBreakerThatAnswersOnlyReads() {
+        pauseWhileTieBreakerHangs();
+        cluster.run(Duration.ofSeconds(3));
+
+        for (int i = 0; i < 50; i++) {
+            cluster.run(Duration.ofMillis(100));
+            assertTrue(problems(1).contains("would stop all writes"), problems(1));
+            assertTrue(problems(2).contains("would stop all writes"), problems(2));
+        }
+        cluster.runUntil(Duration.ofSeconds(15), "no problem", () -> (problems(1) + problems(2)).equals("[][]"));
+    }
+
+    /** The writes that begin meanwhile are executed before those of later seconds. */
+    private void pauseWhileTieBreakerHangs() {
+        cluster.run(Duration.ofSeconds(3));
+        tieBreaker.hangsUntilNanos = cluster.nanos() + Duration.ofSeconds(15).toNanos();
+        cluster.host(2).frozen = true;
+        cluster.run(Duration.ofMillis(2_600));
+        cluster.host(2).frozen = false;
+        tieBreaker.hangsUntilNanos += 1_000_000_000;
+        cluster.run(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void newNodeTakesThePlaceOfLostOne(int lostNext) {
+        cluster.kill(2);
+        cluster.start(3, false);
+        cluster.run(Duration.ofSeconds(3));
+        assertEquals(List.of("n1", "n3"), cluster.host(3).snapshot().status().voters());
+
+        cluster.kill(lostNext);
+
+        assertInstanceOf(Outcome.Done.class, set(4 - lostNext, "alone"));
+    }
+
     private int voters() {
         return cluster.host(2).snapshot().status().voters().size();
     }

@@ -1,0 +1,153 @@
+package io.arewealive.core.consensus.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.simulation.LocalCluster;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.Node;
+import io.arewealive.node.Votes;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Situations in which a node must not wait for ever, or must say why it does. */
+class StallsTest {
+    private static final Duration SOON = Duration.ofSeconds(15);
+
+    private final LocalCluster cluster = new LocalCluster(1);
+
+    @Test
+    void observersCatchUpAlthoughTheirFirstPingsAreLost() {
+        var large = new LargeCluster(12, 1);
+        List<Integer> observers = large.allExcept(large.voters());
+        int leader = large.local.leader();
+        observers.forEach(number -> {
+            large.local.kill(number);
+            large.local.cutOneWay(number, leader);
+            large.local.cutOneWay(leader, number);
+            large.local.boot(large.local.host(number));
+        });
+        large.local.run(SOON);
+        large.local.postponesViews = true;
+        large.local.heal();
+
+        large.local.run(Duration.ofSeconds(5));
+
+        assertEquals(
+                List.of(),
+                observers.stream()
+                        .filter(number -> !large.local.host(number).snapshot().joined())
+                        .toList());
+    }
+
+    @Test
+    void observerReportsVotersThatElectNoLeader() {
+        start(4);
+        cluster.cut(1, 2);
+        cluster.cut(1, 3);
+        cluster.cut(2, 3);
+
+        cluster.run(SOON);
+
+        Problem first = cluster.host(4).snapshot().status().problems().get(0);
+        assertEquals(Severity.CRITICAL, first.severity());
+        assertTrue(first.message().contains("they elect no leader"), first.message());
+    }
+
+    @Test
+    void statusShowsNoRedundancyBeforeThreeNodesVote() {
+        start(1);
+        cluster.run(SOON);
+        cluster.syncNanos = 30_000_000;
+        cluster.start(2, false);
+        cluster.start(3, false);
+
+        cluster.runUntil(
+                SOON,
+                "three online nodes",
+                () -> cluster.host(1).snapshot().status().nodes().stream()
+                                .filter(node -> node.state() == NodeState.ONLINE)
+                                .count()
+                        == 3);
+
+        assertTrue(problems(1).contains("the loss of n1 would stop all writes"), problems(1));
+    }
+
+    @Test
+    void voterWithFullDiskGivesNoRedundancy() {
+        start(3);
+        cluster.fillDisk(3);
+        cluster.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
+
+        cluster.run(SOON);
+
+        assertTrue(problems(1).contains("the loss of n1 or n2 too would stop all writes"), problems(1));
+    }
+
+    @Test
+    void replyToEarlierStartCompletesNoRead() {
+        start(3);
+        List<Long> numbers = new ArrayList<>();
+        cluster.afterStep = (host, effects) -> effects.forEach(effect -> {
+            if (effect instanceof Effect.Send send && send.message() instanceof Message.ReadIndexRequest request) {
+                numbers.add(request.number());
+            }
+        });
+
+        cluster.read(2, "key", SOON);
+        cluster.kill(2);
+        cluster.boot(cluster.host(2));
+        cluster.read(2, "key", SOON);
+
+        assertNotEquals(numbers.get(0), numbers.get(1));
+    }
+
+    @Test
+    void nodeWithoutRowGetsItsNameSoonAfterItIsFree() {
+        start(3);
+        cluster.start(LocalCluster.node(4, Lifetime.EPHEMERAL), false);
+        cluster.settle(SOON, 4);
+        cluster.kill(4);
+        cluster.start(
+                new Node(
+                        LocalCluster.id(5),
+                        "n4",
+                        "127.0.0.1",
+                        7805,
+                        Lifetime.EPHEMERAL,
+                        Votes.AUTO,
+                        false,
+                        true,
+                        false),
+                false);
+        cluster.run(SOON);
+        cluster.boot(cluster.host(4));
+        cluster.run(SOON);
+        assertTrue(problems(4).contains("does not admit this node"), problems(4));
+
+        cluster.kill(5);
+
+        cluster.settle(Duration.ofSeconds(5), 4);
+    }
+
+    private void start(int size) {
+        for (int number = 1; number <= size; number++) {
+            cluster.start(number, number == 1);
+            cluster.run(Duration.ofSeconds(2));
+        }
+    }
+
+    private String problems(int node) {
+        return cluster.host(node).snapshot().status().problems().toString();
+    }
+}
