@@ -34,25 +34,25 @@ final class AbsentNodePings {
     AbsentNodePings(MachineContext context, StatusPolling statusPolling) {
         this.context = context;
         this.statusPolling = statusPolling;
-        this.nextNanos = context.now.nanos();
-        this.nextTurnNanos = context.now.nanos() + TURN_NANOS;
+        this.nextNanos = context.nanos();
+        this.nextTurnNanos = context.nanos() + TURN_NANOS;
     }
 
     /** Returns whether a node whose state is unknown has had the time to answer. */
     boolean isOverdue(NodeId node) {
         Long since = absentSinceNanos.get(node);
-        return context.isViewSuspended && since != null && context.now.nanos() - since > ANSWER_NANOS;
+        return context.topology().isViewSuspended() && since != null && context.nanos() - since > ANSWER_NANOS;
     }
 
     /** Sends the pings that are due. They share the step of the heartbeats. */
     void tick() {
-        long now = context.now.nanos();
-        if (!context.isViewSuspended || context.leaving || now - nextNanos < 0) {
+        long now = context.nanos();
+        if (!context.topology().isViewSuspended() || context.member().isLeaving() || now - nextNanos < 0) {
             return;
         }
-        nextNanos = now + context.tuning.liveness().beat().toNanos() * 3 / 4;
+        nextNanos = now + context.tuning().liveness().beat().toNanos() * 3 / 4;
         NavigableSet<NodeId> absent = new TreeSet<>();
-        for (Peer peer : context.liveness.monitoredPeers()) {
+        for (Peer peer : context.liveness().monitoredPeers()) {
             if (!peer.isExpected()) {
                 absent.add(peer.id());
                 absentSinceNanos.putIfAbsent(peer.id(), now);
@@ -60,7 +60,7 @@ final class AbsentNodePings {
         }
         absentSinceNanos.keySet().retainAll(absent);
         Set<NodeId> nearest =
-                Ring.nearest(context.self(), absent, context.state::hasRecordedProtocol, NEAREST_PER_DIRECTION);
+                Ring.nearest(context.self(), absent, context.state()::hasRecordedProtocol, NEAREST_PER_DIRECTION);
         nearest.forEach(statusPolling::ask);
         if (now - nextTurnNanos >= 0) {
             nextTurnNanos = now + TURN_NANOS;
@@ -72,8 +72,8 @@ final class AbsentNodePings {
 
     /** Returns the voters that a starting node turns to if its neighbours do not let it catch up. */
     private List<NodeId> neededVoters() {
-        return context.raft.membership().voters().stream()
-                .filter(voter -> !context.caughtUp && !context.isOnline(voter))
+        return context.raft().membership().voters().stream()
+                .filter(voter -> !context.member().isCaughtUp() && !context.isOnline(voter))
                 .toList();
     }
 }

@@ -21,13 +21,11 @@ final class Admission {
 
     private final MachineContext context;
     private final CommandSubmissions submissions;
-    private final LeaderDuties duties;
     private final Map<NodeId, Long> reportedNanos = new HashMap<>();
 
-    Admission(MachineContext context, CommandSubmissions submissions, LeaderDuties duties) {
+    Admission(MachineContext context, CommandSubmissions submissions) {
         this.context = context;
         this.submissions = submissions;
-        this.duties = duties;
     }
 
     /** Handles a request to join. */
@@ -37,16 +35,16 @@ final class Admission {
             reply(from, JoinResult.REFUSED, "the node id in the request differs from that of its sender");
             return;
         }
-        Optional<NodeId> adopted = context.state.table().adopted(from);
-        if (adopted.isPresent() && context.state.table().find(adopted.get()).isPresent()) {
+        Optional<NodeId> adopted = context.state().table().adopted(from);
+        if (adopted.isPresent() && context.state().table().find(adopted.get()).isPresent()) {
             reply(from, JoinResult.ADOPT, adopted.get().toString());
-        } else if (context.state.table().find(from).filter(self::equals).isPresent()) {
+        } else if (context.state().table().find(from).filter(self::equals).isPresent()) {
             reply(from, JoinResult.IN, "");
         } else if (!isNameOfNewMember(self)) {
             submissions.submit(
                     new Envelope(
-                            duties.newCommandId(),
-                            context.now.wallMillis(),
+                            submissions.newCommandId(),
+                            context.wallMillis(),
                             "node:" + self.name(),
                             new Command.Edit(new TableEdit.Announce(self, join.replace()))),
                     new CommandClient.Joiner(from),
@@ -59,14 +57,14 @@ final class Admission {
      * request is ignored until it is repeated.
      */
     private boolean isNameOfNewMember(Node joining) {
-        return context.state
+        return context.state()
                 .table()
                 .view()
                 .find(joining.name())
                 .map(Node::id)
                 .filter(id -> !id.equals(joining.id())
-                        && context.state.nodeCondition(id).isEmpty())
-                .filter(id -> context.isOnline(id) || context.view.contains(id))
+                        && context.state().nodeCondition(id).isEmpty())
+                .filter(id -> context.isOnline(id) || context.topology().view().contains(id))
                 .isPresent();
     }
 
@@ -75,16 +73,16 @@ final class Admission {
      * recent, also notifies the node. A node that still votes is heard until it has been replaced as a voter.
      */
     boolean rejects(NodeId from) {
-        Optional<String> refusal = context.state.table().refusal(from);
-        if (refusal.isEmpty() || context.raft.membership().isVoter(from)) {
+        Optional<String> refusal = context.state().table().refusal(from);
+        if (refusal.isEmpty() || context.raft().membership().isVoter(from)) {
             return false;
         }
         Long lastReported = reportedNanos.get(from);
-        if (context.isLeader() && (lastReported == null || context.now.nanos() - lastReported > REPEAT_NANOS)) {
+        if (context.isLeader() && (lastReported == null || context.nanos() - lastReported > REPEAT_NANOS)) {
             if (reportedNanos.size() >= MAX_REPORTED) {
                 reportedNanos.clear();
             }
-            reportedNanos.put(from, context.now.nanos());
+            reportedNanos.put(from, context.nanos());
             reply(from, JoinResult.OUT, refusal.get());
         }
         return true;
@@ -92,15 +90,15 @@ final class Admission {
 
     /** Detects that this node itself was expelled, once it is synced and no longer a voter. */
     void tick() {
-        boolean settled = context.inCluster
+        boolean settled = context.member().inCluster()
                 && context.isSynced()
-                && !context.raft.membership().isVoter(context.self());
-        if (settled && !context.excluded) {
-            context.state.table().refusal(context.self()).ifPresent(context::expelled);
+                && !context.raft().membership().isVoter(context.self());
+        if (settled && !context.member().isExcluded()) {
+            context.state().table().refusal(context.self()).ifPresent(context::expelled);
         }
     }
 
     private void reply(NodeId to, JoinResult welcome, String message) {
-        context.send(to, new Message.JoinReply(context.state.clusterId(), welcome, message));
+        context.send(to, new Message.JoinReply(context.state().clusterId(), welcome, message));
     }
 }

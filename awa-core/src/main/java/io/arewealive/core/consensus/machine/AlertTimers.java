@@ -3,7 +3,6 @@ package io.arewealive.core.consensus.machine;
 import io.arewealive.command.CommandId;
 import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.state.NodeConditions;
 import io.arewealive.core.consensus.state.NodeConditions.NodeCondition;
 import io.arewealive.node.Node;
@@ -21,19 +20,18 @@ import java.util.TreeMap;
  * Submits the time-dependent commands of the leader: that the delay of an alert has passed, that a node has stopped flapping, that a maintenance
  * window is over, and that the nodes are being monitored. Called from the node's loop only.
  */
-final class AlertTimers {
+final class AlertTimers implements MachinePart {
 
     /** How often the log records that nodes are being monitored, so that periods without monitoring are known. */
     static final Duration MONITORING_INTERVAL = Duration.ofMinutes(1);
 
     private static final long ACTIVE_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
     private static final long IDLE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
+
     private static final long UNKNOWN = -1;
 
     private final MachineContext context;
     private final CommandSubmissions submissions;
-    private final LeaderDuties duties;
     private final NodePresence presence;
     private final Map<NodeId, Long> awaySince = new TreeMap<>();
     private final Map<String, CommandId> pendingCommands = new HashMap<>();
@@ -47,19 +45,18 @@ final class AlertTimers {
     private boolean hasQuorum;
     private long unmonitoredMillis;
 
-    AlertTimers(MachineContext context, CommandSubmissions submissions, LeaderDuties duties, NodePresence presence) {
+    AlertTimers(MachineContext context, CommandSubmissions submissions, NodePresence presence) {
         this.context = context;
         this.submissions = submissions;
-        this.duties = duties;
         this.presence = presence;
-        this.nextNanos = context.now.nanos();
-        this.nextWatchNanos = context.now.nanos();
-        this.lastQuorumNanos = context.now.nanos();
+        this.nextNanos = context.nanos();
+        this.nextWatchNanos = context.nanos();
+        this.lastQuorumNanos = context.nanos();
     }
 
     void tick() {
         watchQuorum();
-        if (nextNanos - context.now.nanos() > 0 && transitionCount == presence.transitionCount()) {
+        if (nextNanos - context.nanos() > 0 && transitionCount == presence.transitionCount()) {
             return;
         }
         pendingCommands.values().removeIf(id -> !submissions.isPending(id));
@@ -70,37 +67,37 @@ final class AlertTimers {
             watchAway();
         }
         if (!inMaintenance.isEmpty()
-                || !context.state.failureDecisions().maintenances().isEmpty()) {
+                || !context.state().failureDecisions().maintenances().isEmpty()) {
             watchMaintenance();
         }
         boolean idle =
                 (awaySince.isEmpty() || !context.isLeader()) && inMaintenance.isEmpty() && pendingCommands.isEmpty();
-        nextNanos = context.now.nanos() + (idle ? IDLE_INTERVAL_NANOS : ACTIVE_INTERVAL_NANOS);
-        if (!context.isLeader() || !context.raft.quorum()) {
+        nextNanos = context.nanos() + (idle ? IDLE_INTERVAL_NANOS : ACTIVE_INTERVAL_NANOS);
+        if (!context.isLeader() || !context.raft().quorum()) {
             return;
         }
-        boolean isMonitoringDue = unmonitoredMillis != 0 || nextWatchNanos - context.now.nanos() <= 0;
+        boolean isMonitoringDue = unmonitoredMillis != 0 || nextWatchNanos - context.nanos() <= 0;
         if (isMonitoringDue && !pendingCommands.containsKey("watching")) {
-            nextWatchNanos = context.now.nanos() + MONITORING_INTERVAL.toNanos();
+            nextWatchNanos = context.nanos() + MONITORING_INTERVAL.toNanos();
             submit("watching", new Command.RecordMonitoring(unmonitoredMillis));
             unmonitoredMillis = 0;
         }
-        if (context.state.failureDecisions().maintenances().isAnyExpired(timeMillis())) {
+        if (context.state().failureDecisions().maintenances().isAnyExpired(timeMillis())) {
             submit("expire", new Command.ExpireMaintenance());
         }
-        context.state.table().view().nodes().forEach(this::update);
+        context.state().table().view().nodes().forEach(this::update);
     }
 
     /** Determines how long there was no quorum before this node became the leader. Periods that another leader has observed do not count. */
     private void watchQuorum() {
-        boolean there = context.raft.quorum();
+        boolean there = context.raft().quorum();
         if (there && !context.isLeader()) {
             unmonitoredMillis = 0;
         } else if (there && !hasQuorum) {
-            unmonitoredMillis = hadQuorum ? Math.max(1, (context.now.nanos() - lastQuorumNanos) / 1_000_000) : UNKNOWN;
+            unmonitoredMillis = hadQuorum ? Math.max(1, (context.nanos() - lastQuorumNanos) / 1_000_000) : UNKNOWN;
         }
         if (there) {
-            lastQuorumNanos = context.now.nanos();
+            lastQuorumNanos = context.nanos();
             hadQuorum = true;
         }
         hasQuorum = there;
@@ -109,12 +106,12 @@ final class AlertTimers {
     /** Tracks on every node since when other nodes have been away, so that a new leader knows it. */
     private void watchAway() {
         Set<NodeId> there = new HashSet<>();
-        for (Peer peer : context.liveness.peers()) {
+        for (Peer peer : context.liveness().peers()) {
             there.add(peer.id());
             if (peer.state() == NodeState.ONLINE) {
                 awaySince.remove(peer.id());
             } else {
-                awaySince.putIfAbsent(peer.id(), context.now.nanos());
+                awaySince.putIfAbsent(peer.id(), context.nanos());
             }
         }
         awaySince.keySet().retainAll(there);
@@ -123,7 +120,7 @@ final class AlertTimers {
     /** Updates the monitored nodes when maintenance windows change: a node that left during maintenance does not become offline. */
     private void watchMaintenance() {
         Set<NodeId> now = new HashSet<>();
-        for (Node node : context.state.table().view().nodes()) {
+        for (Node node : context.state().table().view().nodes()) {
             if (context.maintenance(node.id()).isPresent()) {
                 now.add(node.id());
             }
@@ -131,13 +128,13 @@ final class AlertTimers {
         if (!now.equals(inMaintenance)) {
             inMaintenance = now;
             presence.updateMonitoredNodes();
-            context.changedNow();
+            context.changes().changedNow();
         }
     }
 
     private void update(Node node) {
         NodeId id = node.id();
-        NodeConditions alarms = context.state.failureDecisions().alarms();
+        NodeConditions alarms = context.state().failureDecisions().alarms();
         if (alarms.isSteady(id, timeMillis())) {
             submit("steady " + id, new Command.ConfirmStable(id));
         }
@@ -146,35 +143,33 @@ final class AlertTimers {
                 .filter(standing -> !standing.isReported())
                 .isPresent();
         boolean suppressed = alarms.isFlapping(id)
-                || context.state.failureDecisions().maintenances().isInMaintenance(id, timeMillis());
+                || context.state().failureDecisions().maintenances().isInMaintenance(id, timeMillis());
         if (silent && !suppressed && isAwayLongEnough(id, alarms.condition(id))) {
             submit("alert " + id, new Command.ConfirmLoss(id));
         }
     }
 
     private boolean isAwayLongEnough(NodeId id, Optional<NodeCondition> standing) {
-        Duration hold = context.state.replicatedSettings().notifyHold();
+        Duration hold = context.state().replicatedSettings().notifyHold();
         Long since = awaySince.get(id);
         boolean leftBefore = standing.filter(s -> s.sinceMillis() - s.awaySinceMillis() >= hold.toMillis())
                 .isPresent();
-        return since != null && (leftBefore || context.now.nanos() - since >= hold.toNanos());
+        return since != null && (leftBefore || context.nanos() - since >= hold.toNanos());
     }
 
     /** Returns the minimum time that a command submitted now would have. */
     private long timeMillis() {
-        return Math.max(context.state.timeMillis(), context.now.wallMillis());
+        return Math.max(context.state().timeMillis(), context.wallMillis());
     }
 
     private void submit(String key, Command command) {
         if (!pendingCommands.containsKey(key)) {
-            CommandId id = duties.newCommandId();
-            pendingCommands.put(key, id);
-            submissions.submitAsLeader(
-                    new Envelope(id, context.now.wallMillis(), LeaderDuties.AUTHOR, command), TIMEOUT_NANOS);
+            pendingCommands.put(key, submissions.submitAsLeader(LeaderDuties.AUTHOR, command));
         }
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deferrableDeadlineNanos() {
         return nextNanos;
     }
 }

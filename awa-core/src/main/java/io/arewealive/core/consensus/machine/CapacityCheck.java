@@ -2,8 +2,6 @@ package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
-import io.arewealive.core.consensus.step.NodeFacts;
-import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
@@ -26,15 +24,15 @@ final class CapacityCheck {
     /** Returns why a setting cannot have this value; empty if it can. */
     Optional<String> objection(Command.Assign wanted) {
         long bytes = bytes(wanted.key().equals(ReplicatedSettings.KV_BYTES) ? wanted.value() : "");
-        return context.facts.entrySet().stream()
-                .filter(node -> node.getValue().maxStoreBytes() < bytes)
-                .min(Comparator.comparing(node -> node.getValue().maxStoreBytes()))
+        return context.peers().reports().stream()
+                .filter(node -> node.facts().maxStoreBytes() < bytes)
+                .min(Comparator.comparing(node -> node.facts().maxStoreBytes()))
                 .map(smallest -> objection(wanted, smallest));
     }
 
-    private String objection(Command.Assign wanted, Map.Entry<NodeId, NodeFacts> smallest) {
-        String name = context.nameOf(smallest.getKey());
-        long fits = smallest.getValue().maxStoreBytes() >> 20;
+    private String objection(Command.Assign wanted, PeerFacts.Report smallest) {
+        String name = context.nameOf(smallest.node());
+        long fits = smallest.facts().maxStoreBytes() >> 20;
         return wanted.key() + ": \"" + wanted.value() + "\" is more than the heap of " + name + " can hold: "
                 + (fits > 0 ? "set it to " + fits + "MiB at most, or " : "") + "give " + name
                 + " more first (-Xmx; for awa server in AWA_JAVA_OPTS)";
@@ -42,11 +40,12 @@ final class CapacityCheck {
 
     /** Returns the problem of another node whose heap is too small; empty if there is none. */
     Optional<Problem> problem(NodeStatus node) {
-        String configured = context.state.replicatedSettings().values().getOrDefault(ReplicatedSettings.KV_BYTES, "");
+        String configured = context.state().replicatedSettings().values().getOrDefault(ReplicatedSettings.KV_BYTES, "");
         long bytes = configured.isEmpty()
                 ? 0
-                : context.state.replicatedSettings().kvMaxBytes(); // the default value causes no problem on any node
-        return Optional.ofNullable(context.facts.get(node.id()))
+                : context.state().replicatedSettings().kvMaxBytes(); // the default value causes no problem on any node
+        return context.peers()
+                .factsOf(node.id())
                 .filter(facts -> facts.maxStoreBytes() < bytes && !node.id().equals(context.self()))
                 .map(facts -> new Problem(
                         Severity.WARNING,

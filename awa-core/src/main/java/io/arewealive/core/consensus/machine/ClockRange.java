@@ -8,18 +8,18 @@ record ClockRange(long earliestMillis, long latestMillis) {
 
     /** Returns the range, which includes the errors of the measurements; empty while the clock of a voter that may be running is unknown. */
     static Optional<ClockRange> of(MachineContext context) {
-        long earliest = context.now.wallMillis();
+        long earliest = context.wallMillis();
         long latest = earliest;
-        for (Peer peer : context.liveness.monitoredPeers()) {
+        for (Peer peer : context.liveness().monitoredPeers()) {
             if (!peer.isExpected() && !context.isPresumedRunning(peer)) {
                 continue;
             }
-            MachineContext.RoundTrip measured = context.roundTrips.get(peer.id());
+            RoundTrip measured = context.peers().roundTripTo(peer.id()).orElse(null);
             if (measured != null) {
-                long atMost = measured.latestMillisAt(context.now);
+                long atMost = measured.latestMillisAt(context.clock().now());
                 earliest = Math.min(earliest, atMost - (long) Math.ceil(measured.latencyMillis()));
                 latest = Math.max(latest, atMost);
-            } else if (context.raft.membership().isVoter(peer.id())) {
+            } else if (context.raft().membership().isVoter(peer.id())) {
                 return Optional.empty();
             }
         }

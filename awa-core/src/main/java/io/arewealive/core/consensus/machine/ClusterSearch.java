@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  * Finds a cluster for a node that has none: it joins one ({@link Joining}), or bootstraps one alone ({@link FirstNode}) or together with a list of
  * nodes ({@link BootstrapConsensus}). Called from the node's loop only.
  */
-final class ClusterSearch {
+final class ClusterSearch implements MachinePart {
     private final MachineContext context;
     private final Joining joining;
     private final Optional<BootstrapConsensus> bootstrap;
@@ -30,14 +30,15 @@ final class ClusterSearch {
             RefusedPeers refusals,
             Supplier<Optional<Problem>> discoveryProblem,
             RandomGenerator random) {
-        NodeSetup.Arrival arrival = context.setup.arrival();
+        NodeSetup.Arrival arrival = context.setup().arrival();
         this.context = context;
         this.joining = new Joining(context, random);
         this.bootstrap = arrival.bootstrapMembers()
-                .filter(members -> !context.inCluster)
-                .map(members -> new BootstrapConsensus(context.self(), members, random, context.now.nanos()));
-        this.firstNode =
-                arrival.first().filter(wait -> !context.inCluster).map(wait -> new FirstNode(context, wait, random));
+                .filter(members -> !context.member().inCluster())
+                .map(members -> new BootstrapConsensus(context.self(), members, random, context.nanos()));
+        this.firstNode = arrival.first()
+                .filter(wait -> !context.member().inCluster())
+                .map(wait -> new FirstNode(context, wait, random));
         this.status = new JoinStatus(context, joining, bootstrap, refusals, discoveryProblem);
     }
 
@@ -73,7 +74,7 @@ final class ClusterSearch {
     }
 
     void received(NodeId from, BootstrapMessage message) {
-        updateBootstrap(each -> each.received(from, message, context.now.nanos()));
+        updateBootstrap(each -> each.received(from, message, context.nanos()));
     }
 
     /** Handles a message from a member of a cluster. Returns the id of that cluster if it has admitted this node. */
@@ -95,21 +96,22 @@ final class ClusterSearch {
     }
 
     void tick() {
-        updateBootstrap(each -> each.tick(context.now.nanos(), context.view));
+        updateBootstrap(each -> each.tick(context.nanos(), context.topology().view()));
         firstNode.ifPresentOrElse(FirstNode::tick, joining::tick);
         status.tick();
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         long ofBootstrap = bootstrap
-                .filter(each -> !context.inCluster)
+                .filter(each -> !context.member().inCluster())
                 .map(BootstrapConsensus::deadlineNanos)
                 .orElse(Long.MAX_VALUE);
         return Math.min(ofBootstrap, firstNode.map(FirstNode::deadlineNanos).orElseGet(joining::deadlineNanos));
     }
 
     private void updateBootstrap(Function<BootstrapConsensus, List<Effect>> call) {
-        if (!context.inCluster) {
+        if (!context.member().inCluster()) {
             bootstrap.ifPresent(each -> call.apply(each).forEach(context::emit));
         }
     }

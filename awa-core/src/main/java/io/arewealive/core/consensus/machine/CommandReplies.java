@@ -39,17 +39,17 @@ final class CommandReplies {
 
     /** Sends the outcome of an earlier attempt, if it is recorded; returns whether it was. */
     boolean replyIfRecorded(CommandId id, CommandClient client) {
-        Optional<RememberedOutcome> recorded = context.state.findOutcome(id);
+        Optional<RememberedOutcome> recorded = context.state().findOutcome(id);
         recorded.ifPresent(r -> reply(client, r.result().outcome(id, true), r.index()));
         return recorded.isPresent();
     }
 
     /** Returns the outcome of a command as far as this node knows it. */
     Outcome outcomeOf(CommandId id) {
-        return context.state
+        return context.state()
                 .findOutcome(id)
                 .map(r -> withCopies(r.result().outcome(id, false), r.index()))
-                .orElseGet(() -> context.state.mayHaveForgotten(id)
+                .orElseGet(() -> context.state().mayHaveForgotten(id)
                         ? new Outcome.Unknown(id, "the outcome is no longer known: " + RecentCommands.FORGOTTEN, true)
                         : new Outcome.Unknown(
                                 id,
@@ -66,7 +66,7 @@ final class CommandReplies {
 
     private Message welcome(NodeId joiner, Outcome outcome) {
         if (outcome.isDone()) {
-            Optional<NodeId> adopted = context.state.table().adopted(joiner);
+            Optional<NodeId> adopted = context.state().table().adopted(joiner);
             return adopted.map(id -> joined(Message.JoinResult.ADOPT, id.toString()))
                     .orElseGet(() -> joined(Message.JoinResult.IN, ""));
         }
@@ -76,6 +76,6 @@ final class CommandReplies {
     }
 
     private Message joined(Message.JoinResult welcome, String message) {
-        return new Message.JoinReply(context.state.clusterId(), welcome, message);
+        return new Message.JoinReply(context.state().clusterId(), welcome, message);
     }
 }

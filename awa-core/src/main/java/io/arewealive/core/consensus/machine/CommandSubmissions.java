@@ -28,6 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
 
 /**
  * Submits commands to the log through the current leader and reports their outcomes to the clients.
@@ -42,7 +44,7 @@ import java.util.TreeSet;
  *
  * Called from the node's loop only.
  */
-final class CommandSubmissions {
+final class CommandSubmissions implements MachinePart {
 
     /** The maximum number of pending commands on this node. */
     static final int MAX_PENDING = 50_000;
@@ -50,12 +52,17 @@ final class CommandSubmissions {
     /** The size of pending commands from which new ones are rejected, so the last accepted one may exceed it. */
     static final int MAX_PENDING_BYTES = 16 << 20;
 
+    /** The timeout of the commands of this node itself. */
+    static final long OWN_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final long UUID_VERSION_MASK = ~0xF000L;
     private static final long RETRY_NANOS = Duration.ofMillis(30).toNanos();
     private static final long REPLY_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long NO_QUORUM_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
     private final MachineContext context;
     private final Quorum quorum;
+    private final RandomGenerator random;
     private final Map<CommandId, PendingCommand> pending = new LinkedHashMap<>();
     private final Map<Long, PendingCommand> byToken = new HashMap<>();
     private final TreeMap<Long, PendingCommand> byIndex = new TreeMap<>();
@@ -71,7 +78,8 @@ final class CommandSubmissions {
     private int pendingBytes;
     private long retryAtNanos = Long.MAX_VALUE;
 
-    CommandSubmissions(MachineContext context, Quorum quorum) {
+    CommandSubmissions(MachineContext context, Quorum quorum, RandomGenerator random) {
+        this.random = random;
         this.context = context;
         this.quorum = quorum;
         this.durableCopies = new DurableCopies(context);
@@ -81,7 +89,7 @@ final class CommandSubmissions {
     /** Submits a command for a caller on this node. */
     void submit(Input.Submit request) {
         submit(
-                new Envelope(request.commandId(), context.now.wallMillis(), request.author(), request.command()),
+                new Envelope(request.commandId(), context.wallMillis(), request.author(), request.command()),
                 new CommandClient.Local(request.token()),
                 request.timeoutNanos());
     }
@@ -92,8 +100,15 @@ final class CommandSubmissions {
     }
 
     /** Submits a command that is abandoned when this node loses leadership. */
-    void submitAsLeader(Envelope envelope, long timeoutNanos) {
-        submit(envelope, new CommandClient.Own(), timeoutNanos, true);
+    CommandId submitAsLeader(String author, Command command) {
+        var envelope = new Envelope(newCommandId(), context.wallMillis(), author, command);
+        submit(envelope, new CommandClient.Own(), OWN_TIMEOUT_NANOS, true);
+        return envelope.id();
+    }
+
+    /** Creates an id for a command of this node. Only this node repeats such a command, so the id contains no log position. */
+    CommandId newCommandId() {
+        return new CommandId(new UUID(random.nextLong() & UUID_VERSION_MASK, random.nextLong()));
     }
 
     /** Returns the outcome of a command as far as this node knows it. */
@@ -110,7 +125,8 @@ final class CommandSubmissions {
     }
 
     private Optional<String> objectionTo(Envelope envelope, CommandClient client) {
-        return context.incompatibility(envelope.command().protocol())
+        return context.versions()
+                .incompatibility(envelope.command().protocol())
                 .or(() -> client instanceof CommandClient.Remote ? Optional.empty() : formatError(envelope))
                 .or(() -> objectionTo(envelope.command()));
     }
@@ -127,7 +143,7 @@ final class CommandSubmissions {
 
     private Optional<String> objectionTo(Command command) {
         if (command instanceof Command.Edit edit) {
-            return context.state.table().objectionTo(edit.edit());
+            return context.state().table().objectionTo(edit.edit());
         }
         return command instanceof Command.Assign assign
                 ? new CapacityCheck(context).objection(assign)
@@ -148,7 +164,7 @@ final class CommandSubmissions {
             replies.reply(
                     client,
                     new Outcome.Refused(envelope.id(), Refusal.INVALID, objection.get()),
-                    context.raft.applied());
+                    context.raft().applied());
             return;
         }
         if (pending.size() >= MAX_PENDING || pendingBytes >= MAX_PENDING_BYTES) {
@@ -156,10 +172,10 @@ final class CommandSubmissions {
             return;
         }
         var created = new PendingCommand(
-                envelope.since(context.raft.commit()),
+                envelope.since(context.raft().commit()),
                 leaderOnly,
-                context.now.nanos(),
-                context.now.nanos() + timeoutNanos,
+                context.nanos(),
+                context.nanos() + timeoutNanos,
                 ++lastNumber);
         created.outcomeUncertain = unresolved.contains(created.id());
         created.clients.add(client);
@@ -208,8 +224,9 @@ final class CommandSubmissions {
             setStage(p, Stage.PROPOSED);
             p.token = ++lastToken;
             byToken.put(p.token, p);
-            context.raft(new RaftInput.Propose(
-                    p.token, p.envelope.at(context.now.wallMillis()).encode()));
+            context.outbox()
+                    .toRaft(new RaftInput.Propose(
+                            p.token, p.envelope.at(context.wallMillis()).encode()));
             return;
         }
         if (p.leaderOnly) {
@@ -222,10 +239,10 @@ final class CommandSubmissions {
                 p.outcomeUncertain = true;
             }
             setStage(p, Stage.SENT);
-            p.sentNanos = context.now.nanos();
+            p.sentNanos = context.nanos();
             context.send(leader.get(), new Message.Submit(p.envelope.encode()));
         } else {
-            retryAtNanos = Math.min(retryAtNanos, context.now.nanos() + RETRY_NANOS);
+            retryAtNanos = Math.min(retryAtNanos, context.nanos() + RETRY_NANOS);
         }
     }
 
@@ -249,7 +266,7 @@ final class CommandSubmissions {
             return true;
         }
         setStage(p, Stage.WAITING);
-        retryAtNanos = Math.min(retryAtNanos, context.now.nanos() + RETRY_NANOS);
+        retryAtNanos = Math.min(retryAtNanos, context.nanos() + RETRY_NANOS);
         return true;
     }
 
@@ -262,14 +279,14 @@ final class CommandSubmissions {
         if (answer.result() instanceof SubmitResult.Done done) {
             p.leaderReply = Optional.of(done);
             setStage(p, Stage.APPLYING);
-            if (context.raft.applied() >= done.index()) {
+            if (context.raft().applied() >= done.index()) {
                 finish(p, done.outcome(), done.index());
             }
             return;
         }
         p.outcomeUncertain |= answer.result() instanceof SubmitResult.LeadershipLost;
         setStage(p, Stage.WAITING);
-        retryAtNanos = Math.min(retryAtNanos, context.now.nanos() + RETRY_NANOS);
+        retryAtNanos = Math.min(retryAtNanos, context.nanos() + RETRY_NANOS);
     }
 
     /** An entry was applied on this node. */
@@ -297,7 +314,7 @@ final class CommandSubmissions {
             setStage(p, Stage.APPLYING);
             byIndex.remove(p.index, p);
             p.leaderReply = Optional.of(new SubmitResult.Done(outcome, index));
-            p.copyDeadlineNanos = context.now.nanos() + DurableCopies.TIMEOUT_NANOS;
+            p.copyDeadlineNanos = context.nanos() + DurableCopies.TIMEOUT_NANOS;
             awaitingCopy.put(index, p);
         } else {
             finish(p, outcome, index);
@@ -310,7 +327,7 @@ final class CommandSubmissions {
 
     private void releaseHeld() {
         for (Map.Entry<Long, PendingCommand> each : List.copyOf(awaitingCopy.entrySet())) {
-            boolean late = each.getValue().copyDeadlineNanos - context.now.nanos() <= 0;
+            boolean late = each.getValue().copyDeadlineNanos - context.nanos() <= 0;
             if (late) {
                 durableCopies.timedOut(each.getKey());
             }
@@ -326,21 +343,22 @@ final class CommandSubmissions {
         if (pending.get(p.id()) == p && p.index == index) {
             p.index = 0;
             setStage(p, Stage.WAITING);
-            retryAtNanos = Math.min(retryAtNanos, context.now.nanos() + RETRY_NANOS);
+            retryAtNanos = Math.min(retryAtNanos, context.nanos() + RETRY_NANOS);
         }
     }
 
     /** The state was replaced by a snapshot: commands whose outcome is recorded in it are complete. */
     void restored() {
         for (PendingCommand p : List.copyOf(pending.values())) {
-            context.state
+            context.state()
                     .findOutcome(p.id())
                     .ifPresent(r -> finish(p, r.result().outcome(p.id(), false), r.index()));
         }
     }
 
     /** A new epoch has begun: the outcome of all commands pending in the previous one is unknown. */
-    void startOver() {
+    @Override
+    public void resetForEpoch() {
         for (PendingCommand p : List.copyOf(pending.values())) {
             finish(
                     p,
@@ -368,7 +386,9 @@ final class CommandSubmissions {
     }
 
     void tick() {
-        long now = context.now.nanos();
+        assert pending.size() == byDeadline.size() : "a command without a deadline";
+        assert !pending.isEmpty() || pendingBytes == 0 : "bytes without a command";
+        long now = context.nanos();
         releaseHeld();
         if (retryAtNanos - now <= 0) {
             retryAtNanos = Long.MAX_VALUE;
@@ -418,7 +438,8 @@ final class CommandSubmissions {
     }
 
     /** Returns when {@link #tick} has work to do next. */
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         long due = byDeadline.isEmpty() ? Long.MAX_VALUE : Math.min(byDeadline.first().deadlineNanos, retryAtNanos);
         return awaitingCopy.isEmpty()
                 ? due
@@ -466,7 +487,7 @@ final class CommandSubmissions {
         waitingCount += (stage == Stage.WAITING ? 1 : 0) - (p.stage == Stage.WAITING ? 1 : 0);
         p.stage = stage;
         if (stage == Stage.SENT) {
-            retryAtNanos = Math.min(retryAtNanos, context.now.nanos() + REPLY_TIMEOUT_NANOS);
+            retryAtNanos = Math.min(retryAtNanos, context.nanos() + REPLY_TIMEOUT_NANOS);
         }
     }
 }

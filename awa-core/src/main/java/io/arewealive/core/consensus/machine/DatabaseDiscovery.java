@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * Registers this node in the discovery table, finds the other nodes there, and forms the cluster when {@link FormationRules} allow it. At
  * most one request is pending. Called from the node's loop only.
  */
-final class DatabaseDiscovery {
+final class DatabaseDiscovery implements MachinePart {
     private static final int RENEWALS_PER_TIMEOUT = 5;
     private static final long POLL_NANOS = Duration.ofMillis(500).toNanos();
     private static final long CONFLICT_JITTER_NANOS = Duration.ofMillis(40).toNanos();
@@ -55,13 +55,15 @@ final class DatabaseDiscovery {
         this.replication = replication;
         this.random = random;
         this.entries = new DiscoveryEntries(context, view, random);
-        this.rules = new FormationRules(setup.recover(), !context.setup.join().isEmpty());
+        this.rules = new FormationRules(setup.recover(), !context.setup().join().isEmpty());
         this.selfFencing = new SelfFencing(context);
-        context.monitorsAllNodes = setup.recover(); // self-fencing needs replies from all nodes
         this.timeout = setup.timeout().apply(Map.of());
-        this.nextNanos = context.now.nanos();
-        context.isGone = view::isGone;
-        context.awaitsAddresses = !context.inCluster && context.setup.join().isEmpty();
+        this.nextNanos = context.nanos();
+        context.discovery()
+                .begin(
+                        setup,
+                        view,
+                        !context.member().inCluster() && context.setup().join().isEmpty());
     }
 
     void applySettings(Map<String, String> clusterSettings) {
@@ -70,7 +72,7 @@ final class DatabaseDiscovery {
 
     /** Records a message from a node that belongs to a cluster. */
     void heard(NodeId node) {
-        view.heard(node, context.now.nanos());
+        view.heard(node, context.nanos());
     }
 
     /** Returns whether this node is writing the first state of a new epoch to its disk. It ignores other nodes meanwhile. */
@@ -82,7 +84,7 @@ final class DatabaseDiscovery {
     void formed() {
         isForming = false;
         isRegistered = false;
-        nextNanos = context.now.nanos();
+        nextNanos = context.nanos();
         updatePermission();
     }
 
@@ -92,22 +94,22 @@ final class DatabaseDiscovery {
         Optional<Problem> fenced = fencing();
         if (fenced.isPresent()) {
             permission = RaftPermission.NONE;
-            context.freshness.leasesLost(context.now.nanos());
+            context.freshness().leasesLost(context.nanos());
         }
-        if (permission != context.permission) {
+        if (permission != context.discovery().permission()) {
             // A new epoch has log lines of its own.
             fenced.filter(problem -> problem.severity() == Severity.CRITICAL).ifPresent(this::log);
-            context.permission = permission;
+            context.discovery().permit(permission);
             replication.updateCandidacy();
-            context.changedNow();
+            context.changes().changedNow();
         }
     }
 
     void tick() {
-        if (context.raft.quorum()) {
-            view.clusterActive(context.now.nanos());
+        if (context.raft().quorum()) {
+            view.clusterActive(context.nanos());
         }
-        if (deadlineNanos() > context.now.nanos()) {
+        if (deadlineNanos() > context.nanos()) {
             return;
         }
         if (pending.isPresent()) {
@@ -116,28 +118,34 @@ final class DatabaseDiscovery {
         }
         List<RowChange> changes = view.isCurrent() ? nextChanges() : List.of();
         wasSynced = context.isSynced();
-        pending = Optional.of(new Request(++lastRequest, context.now.nanos(), !changes.isEmpty()));
+        pending = Optional.of(new Request(++lastRequest, context.nanos(), !changes.isEmpty()));
         context.emit(new Effect.QueryDiscovery(lastRequest, changes));
     }
 
-    long deadlineNanos() {
-        if (isForming || context.leaving) {
+    @Override
+    public long deadlineNanos() {
+        if (isForming || context.member().isLeaving()) {
             return Long.MAX_VALUE;
         }
         return pending.map(request -> request.sentNanos() + REQUEST_TIMEOUT.toNanos())
-                .orElse(wasSynced == context.isSynced() ? nextNanos : context.now.nanos());
+                .orElse(wasSynced == context.isSynced() ? nextNanos : context.nanos());
     }
 
     private List<RowChange> nextChanges() {
         entries.updateMembership();
         InstanceEntry own = entries.own(timeout);
-        obstacle = context.raft.quorum() ? Optional.empty() : rules.obstacle(view, own, context.raft.membership());
-        boolean isTableCurrent = !context.inCluster
+        obstacle = context.raft().quorum()
+                ? Optional.empty()
+                : rules.obstacle(view, own, context.raft().membership());
+        boolean isTableCurrent = !context.member().inCluster()
                 || (!entries.isForeign()
                         && view.cluster()
-                                .filter(entry -> !context.epoch.isAfter(entry.epoch()))
+                                .filter(entry -> !context.epoch().isAfter(entry.epoch()))
                                 .isPresent());
-        if (context.raft.quorum() || obstacle.isPresent() || !isTableCurrent || context.disk != DiskState.WORKS) {
+        if (context.raft().quorum()
+                || obstacle.isPresent()
+                || !isTableCurrent
+                || context.member().disk() != DiskState.WORKS) {
             return entries.renewal(own);
         }
         claimed = Optional.of(entries.nextCluster());
@@ -158,7 +166,7 @@ final class DatabaseDiscovery {
     }
 
     private void listed(Request request, DiscoveryAnswer.Listed listed) {
-        long now = context.now.nanos();
+        long now = context.nanos();
         try {
             view.read(listed.rows(), timeout, now);
         } catch (IllegalArgumentException e) {
@@ -188,28 +196,26 @@ final class DatabaseDiscovery {
         if (failure.isPresent()) {
             failure = Optional.empty();
             context.emit(new Effect.LogLine(Severity.INFO, "the table awa_discovery can be used again"));
-            context.changedNow();
+            context.changes().changedNow();
         }
         List<String> addresses = view.instances()
                 .filter(entry -> !entry.node().equals(context.self()))
                 .map(InstanceEntry::address)
                 .toList();
-        if (context.awaitsAddresses || !addresses.equals(context.discoveredAddresses)) {
-            context.awaitsAddresses = false;
-            context.discoveredAddresses = addresses;
-            context.tableChanged();
+        if (context.discovery().addressesRead(addresses)) {
+            context.changes().tableChanged();
         }
     }
 
     private void failed(String reason) {
         if (failure.isEmpty()) {
             log(unavailable(reason));
-            context.changedNow();
+            context.changes().changedNow();
         }
         failure = Optional.of(reason);
         pending = Optional.empty();
         view.readFailed();
-        nextNanos = context.now.nanos() + 2 * POLL_NANOS;
+        nextNanos = context.nanos() + 2 * POLL_NANOS;
     }
 
     private void log(Problem problem) {
@@ -220,13 +226,13 @@ final class DatabaseDiscovery {
     Optional<Problem> problem() {
         return fencing()
                 .or(() -> failure.map(this::unavailable))
-                .or(() -> obstacle.filter(unused -> !context.raft.quorum())
+                .or(() -> obstacle.filter(unused -> !context.raft().quorum())
                         .map(waiting ->
                                 problem(Severity.WARNING, waiting.reason(), waiting.remedy() + loopbackHint())));
     }
 
     private String loopbackHint() {
-        return context.setup.isOnLoopback() && context.view.size() <= 1
+        return context.setup().isOnLoopback() && context.topology().view().size() <= 1
                 ? "; instances on several hosts need awa.security.keystore or awa.discovery.keys=database"
                 : "";
     }
@@ -235,13 +241,13 @@ final class DatabaseDiscovery {
         if (entries.isForeign()) {
             return fenced(
                     Severity.CRITICAL,
-                    "the database names another cluster " + context.setup.cluster() + " than its data directory",
+                    "the database names another cluster " + context.setup().cluster() + " than its data directory",
                     "to join that cluster, restart this node with an empty data directory; to keep both, rename one (awa.cluster)");
         }
         if (entries.isSuperseded()) {
             return fenced(Severity.WARNING, "the cluster is continuing in a new epoch", "it joins that automatically");
         }
-        return setup.recover() && context.inCluster && selfFencing.isRequired(timeout)
+        return setup.recover() && context.member().inCluster() && selfFencing.isRequired(timeout)
                 ? fenced(
                         Severity.CRITICAL,
                         "it reaches neither the database nor all other nodes, which may continue without it (awa.discovery.recover)",

@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * <p>Called from the node's loop only.
  */
-final class DatabaseUpdates {
+final class DatabaseUpdates implements MachinePart {
 
     private static final int ALL = Integer.MAX_VALUE;
     private static final long BATCH_DELAY_NANOS = Duration.ofMillis(100).toNanos();
@@ -57,9 +57,9 @@ final class DatabaseUpdates {
 
     DatabaseUpdates(MachineContext context) {
         this.context = context;
-        this.retryAtNanos = context.now.nanos();
-        this.catchUpDeadlineNanos = context.now.nanos() + CATCH_UP_TIMEOUT_NANOS;
-        this.requestedNanos = context.activeNanos();
+        this.retryAtNanos = context.nanos();
+        this.catchUpDeadlineNanos = context.nanos() + CATCH_UP_TIMEOUT_NANOS;
+        this.requestedNanos = context.clock().activeNanos();
     }
 
     /** Returns the problem of the database, if there is one. */
@@ -69,7 +69,9 @@ final class DatabaseUpdates {
 
     /** Returns the log index up to which the database contains all changes; 0 while it is not known. */
     long durableIndex() {
-        return opened && !busy && !rebuild && isPrefix() && !isBehind() ? context.raft.applied() : storedIndex();
+        return opened && !busy && !rebuild && isPrefix() && !isBehind()
+                ? context.raft().applied()
+                : storedIndex();
     }
 
     private long storedIndex() {
@@ -77,7 +79,8 @@ final class DatabaseUpdates {
     }
 
     /** A new epoch has begun, which may not contain what the database holds. */
-    void resetForEpoch() {
+    @Override
+    public void resetForEpoch() {
         discardsResult = busy;
         collecting = false;
         stored = Optional.empty();
@@ -90,8 +93,13 @@ final class DatabaseUpdates {
         recovered();
         if (input.stored().isEmpty()) {
             rebuild = true;
-            context.localEvents.add(
-                    EventType.DEGRADED, Severity.WARNING, "store", input.problem(), Map.of("problem", input.problem()));
+            context.localEvents()
+                    .add(
+                            EventType.DEGRADED,
+                            Severity.WARNING,
+                            "store",
+                            input.problem(),
+                            Map.of("problem", input.problem()));
             return;
         }
         stored = input.stored();
@@ -113,8 +121,13 @@ final class DatabaseUpdates {
     private void recovered() {
         if (problem.isPresent()) {
             problem = Optional.empty();
-            context.localEvents.add(
-                    EventType.DEGRADED, Severity.INFO, "store", "the database works again", Map.of("over", "true"));
+            context.localEvents()
+                    .add(
+                            EventType.DEGRADED,
+                            Severity.INFO,
+                            "store",
+                            "the database works again",
+                            Map.of("over", "true"));
         }
     }
 
@@ -122,18 +135,19 @@ final class DatabaseUpdates {
         busy = false;
         discardsResult = false;
         rebuild |= wantsRebuild;
-        retryAtNanos = context.now.nanos() + RETRY_NANOS;
+        retryAtNanos = context.nanos() + RETRY_NANOS;
         failed(reason);
     }
 
     private void failed(String reason) {
         if (problem.isEmpty()) {
-            context.localEvents.add(
-                    EventType.DEGRADED,
-                    Severity.WARNING,
-                    "store",
-                    "the database cannot be written, everything else continues: " + reason,
-                    Map.of("problem", reason));
+            context.localEvents()
+                    .add(
+                            EventType.DEGRADED,
+                            Severity.WARNING,
+                            "store",
+                            "the database cannot be written, everything else continues: " + reason,
+                            Map.of("problem", reason));
         }
         problem = Optional.of(reason);
     }
@@ -143,7 +157,10 @@ final class DatabaseUpdates {
         if (isRequestPending()) {
             checkForHang();
         }
-        if (isRequestPending() || retryAtNanos - context.now.nanos() > 0 || !context.inCluster || isCatchingUp()) {
+        if (isRequestPending()
+                || retryAtNanos - context.nanos() > 0
+                || !context.member().inCluster()
+                || isCatchingUp()) {
             return;
         }
         if (rebuild || !isPrefix()) {
@@ -163,7 +180,7 @@ final class DatabaseUpdates {
 
     /** Detects a database that hangs and therefore reports no error. The request is not repeated, because it may still be executed. */
     private void checkForHang() {
-        if (problem.isEmpty() && context.activeNanos() - requestedNanos >= HANG_TIMEOUT.toNanos()) {
+        if (problem.isEmpty() && context.clock().activeNanos() - requestedNanos >= HANG_TIMEOUT.toNanos()) {
             failed("it was asked to " + (opened ? "write" : "open") + " and has not answered for "
                     + HANG_TIMEOUT.toSeconds() + " s");
         }
@@ -171,37 +188,39 @@ final class DatabaseUpdates {
 
     private void request(Effect work) {
         busy = true;
-        requestedNanos = context.activeNanos();
+        requestedNanos = context.clock().activeNanos();
         context.emit(work);
     }
 
     private boolean isCatchingUp() {
-        return !context.caughtUp && !context.leaving && catchUpDeadlineNanos - context.now.nanos() > 0;
+        return !context.member().isCaughtUp()
+                && !context.member().isLeaving()
+                && catchUpDeadlineNanos - context.nanos() > 0;
     }
 
     private boolean isBatchDue() {
         if (!collecting) {
             collecting = true;
-            batchDueNanos =
-                    context.now.nanos() + (context.isLargeCluster ? LARGE_CLUSTER_DELAY_NANOS : BATCH_DELAY_NANOS);
+            batchDueNanos = context.nanos()
+                    + (context.topology().isLargeCluster() ? LARGE_CLUSTER_DELAY_NANOS : BATCH_DELAY_NANOS);
         }
-        return context.leaving || batchDueNanos - context.now.nanos() <= 0;
+        return context.member().isLeaving() || batchDueNanos - context.nanos() <= 0;
     }
 
     private boolean isBehind() {
-        return context.state.events().lastNumber() > storedClusterEvent
+        return context.state().events().lastNumber() > storedClusterEvent
                 || stored.map(Input.Stored::version).orElse(0L)
-                        < context.state.table().version()
-                || context.localEvents.last() > storedLocalEvent;
+                        < context.state().table().version()
+                || context.localEvents().last() > storedLocalEvent;
     }
 
     /** Returns whether the database contains a prefix of the state's change list, which can be continued. */
     private boolean isPrefix() {
         long version = stored.map(Input.Stored::version).orElse(0L);
         ChangeHash hash = stored.map(Input.Stored::hash).orElse(ChangeHash.EMPTY);
-        var table = context.state.table().view();
+        var table = context.state().table().view();
         if (version > table.version()) {
-            return context.raft.applied() < storedIndex();
+            return context.raft().applied() < storedIndex();
         }
         if (version == table.version()) {
             return hash.equals(table.hash());
@@ -214,36 +233,39 @@ final class DatabaseUpdates {
     }
 
     private void sendBatch() {
-        var table = context.state.table().view();
+        var table = context.state().table().view();
         long version = stored.map(Input.Stored::version).orElse(0L);
         if (version > table.version()) {
             return;
         }
-        List<Event> events = new ArrayList<>(context.state.events().after(storedClusterEvent));
-        events.addAll(context.localEvents.after(storedLocalEvent));
+        List<Event> events = new ArrayList<>(context.state().events().after(storedClusterEvent));
+        events.addAll(context.localEvents().after(storedLocalEvent));
         var batch = new StoreBatch(
-                context.raft.applied(),
+                context.raft().applied(),
                 table.version(),
                 table.hash(),
                 table.changes().floor(),
                 table.changes().since(version, ALL),
                 events);
-        request(new Effect.Store(batch, context.state.events().lastNumber(), context.localEvents.last()));
+        request(new Effect.Store(
+                batch,
+                context.state().events().lastNumber(),
+                context.localEvents().last()));
     }
 
     private void rebuildAll() {
-        var table = context.state.table().view();
+        var table = context.state().table().view();
         var image = new StoreImage(
-                context.raft.applied(),
+                context.raft().applied(),
                 table.version(),
                 table.hash(),
                 table.changes().floor(),
                 table.nodes(),
                 table.changes().since(table.changes().floor(), ALL),
-                context.state.events().after(0));
+                context.state().events().after(0));
         collecting = false;
         rebuild = false;
-        request(new Effect.RebuildStore(image, context.state.events().lastNumber()));
+        request(new Effect.RebuildStore(image, context.state().events().lastNumber()));
     }
 
     /** The state was replaced by a snapshot, so the database may have to be rebuilt. */
@@ -251,7 +273,8 @@ final class DatabaseUpdates {
         rebuild = opened && !isPrefix();
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         if (isRequestPending()) {
             return Long.MAX_VALUE; // a hang need not be detected promptly: the node wakes up every second
         }

@@ -38,18 +38,19 @@ final class DiscoveryEntries {
 
     /** Returns whether the table names another cluster than that of this node, or another epoch of the same number. */
     boolean isForeign() {
-        return context.inCluster
+        return context.member().inCluster()
                 && view.cluster()
-                        .filter(entry -> !entry.clusterId().equals(context.state.clusterId())
-                                || entry.epoch().isRivalOf(context.epoch))
+                        .filter(entry ->
+                                !entry.clusterId().equals(context.state().clusterId())
+                                        || entry.epoch().isRivalOf(context.epoch()))
                         .isPresent();
     }
 
     /** Returns whether the table names a later epoch than that of this node. */
     boolean isSuperseded() {
-        return context.inCluster
+        return context.member().inCluster()
                 && view.cluster()
-                        .filter(entry -> entry.epoch().isAfter(context.epoch))
+                        .filter(entry -> entry.epoch().isAfter(context.epoch()))
                         .isPresent();
     }
 
@@ -60,34 +61,34 @@ final class DiscoveryEntries {
                 || view.instances()
                         .anyMatch(entry -> entry.node().equals(context.self())
                                 && entry.progress().member()
-                                && entry.progress().epoch() == context.epoch.number());
-        if (context.raft.lastIndex() > 0 && (context.caughtUp || wasMember)) {
-            memberOf = Optional.of(context.epoch);
+                                && entry.progress().epoch() == context.epoch().number());
+        if (context.raft().lastIndex() > 0 && (context.member().isCaughtUp() || wasMember)) {
+            memberOf = Optional.of(context.epoch());
         }
     }
 
     /** Returns the current entry of this node. */
     InstanceEntry own(Duration timeout) {
-        boolean hasData = context.raft.lastIndex() > 0 && !isForeign();
+        boolean hasData = context.raft().lastIndex() > 0 && !isForeign();
         return entry(
                 timeout,
-                hasData && !isSuperseded() && context.raft.quorum(),
+                hasData && !isSuperseded() && context.raft().quorum(),
                 hasData
                         ? new InstanceEntry.Progress(
-                                context.epoch.number(),
-                                memberOf.equals(Optional.of(context.epoch)),
-                                context.raft.commit(),
-                                context.raft.lastIndex())
+                                context.epoch().number(),
+                                memberOf.equals(Optional.of(context.epoch())),
+                                context.raft().commit(),
+                                context.raft().lastIndex())
                         : InstanceEntry.Progress.NONE);
     }
 
     private InstanceEntry entry(Duration timeout, boolean quorum, InstanceEntry.Progress progress) {
         return new InstanceEntry(
-                context.self(), context.setup.self().address(), isPermanent(), timeout, quorum, progress);
+                context.self(), context.setup().self().address(), isPermanent(), timeout, quorum, progress);
     }
 
     private boolean isPermanent() {
-        return context.setup.self().lifetime() == Lifetime.PERMANENT;
+        return context.setup().self().lifetime() == Lifetime.PERMANENT;
     }
 
     /**
@@ -103,7 +104,7 @@ final class DiscoveryEntries {
             }
         }
         if (context.isLeader() && own.quorum()) {
-            changes.addAll(deleteGone(node -> context.state.table().find(node).isEmpty()));
+            changes.addAll(deleteGone(node -> context.state().table().find(node).isEmpty()));
         }
         return changes;
     }
@@ -112,21 +113,21 @@ final class DiscoveryEntries {
     private ClusterEntry currentCluster() {
         return view.cluster()
                 .filter(stored -> isSuperseded()
-                        || (stored.epoch().equals(context.epoch)
+                        || (stored.epoch().equals(context.epoch())
                                 && lastToken() - stored.tokenFloor() < KvState.MAX_LOST_GRANTS / 2))
-                .orElseGet(() -> new ClusterEntry(context.state.clusterId(), context.epoch, lastToken()));
+                .orElseGet(() -> new ClusterEntry(context.state().clusterId(), context.epoch(), lastToken()));
     }
 
     private long lastToken() {
         return Math.max(
-                context.state.kv().totals().lastLease(),
+                context.state().kv().totals().lastLease(),
                 view.cluster().map(ClusterEntry::tokenFloor).orElse(0L));
     }
 
     /** Returns the entry of the cluster that this node would form. */
     ClusterEntry nextCluster() {
         UUID unique = BootstrapConsensus.newClusterId(random);
-        long floor = Math.max(lastToken() + KvState.MAX_LOST_GRANTS, FencingTokens.floorAt(context.now.wallMillis()));
+        long floor = Math.max(lastToken() + KvState.MAX_LOST_GRANTS, FencingTokens.floorAt(context.wallMillis()));
         // A node that has left its row behind may have worked after the recorded stop.
         boolean allStoppedCleanly = deleteGone(node -> true).isEmpty();
         return view.cluster()

@@ -28,7 +28,7 @@ final class DiskStallDetector {
     /** A write was submitted. */
     void submitted(long sequence) {
         if (submitted == completed) {
-            sinceNanos = context.activeNanos();
+            sinceNanos = context.clock().activeNanos();
         }
         submitted = sequence;
     }
@@ -36,8 +36,8 @@ final class DiskStallDetector {
     /** All writes up to this one have completed. Returns whether the disk was considered hanging until now. */
     boolean completed(long sequence) {
         completed = sequence;
-        sinceNanos = context.activeNanos();
-        boolean wasHanging = hanging && context.disk == DiskState.WAITS;
+        sinceNanos = context.clock().activeNanos();
+        boolean wasHanging = hanging && context.member().disk() == DiskState.WAITS;
         hanging = false;
         return wasHanging;
     }
@@ -49,9 +49,9 @@ final class DiskStallDetector {
 
     /** Returns whether the disk hangs; true only once for each hang. */
     boolean detectHang() {
-        if (context.disk != DiskState.WORKS
+        if (context.member().disk() != DiskState.WORKS
                 || submitted == completed
-                || context.activeNanos() - sinceNanos < HANG_TIMEOUT.toNanos()) {
+                || context.clock().activeNanos() - sinceNanos < HANG_TIMEOUT.toNanos()) {
             return false;
         }
         hanging = true;

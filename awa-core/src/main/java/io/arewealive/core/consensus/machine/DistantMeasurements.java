@@ -23,16 +23,16 @@ final class DistantMeasurements {
 
     DistantMeasurements(MachineContext context) {
         this.context = context;
-        this.lastNanos = context.now.nanos();
+        this.lastNanos = context.nanos();
     }
 
     /** Returns the nodes to measure now. One whose clock is a problem has an additional turn, so that the problem ends soon after its cause. */
     List<NodeId> takeTurn() {
-        long interval = context.isViewSuspended ? INTERVAL_WITHOUT_VIEW_NANOS : INTERVAL_NANOS;
-        if (!context.isLargeCluster || context.now.nanos() - lastNanos < interval) {
+        long interval = context.topology().isViewSuspended() ? INTERVAL_WITHOUT_VIEW_NANOS : INTERVAL_NANOS;
+        if (!context.topology().isLargeCluster() || context.nanos() - lastNanos < interval) {
             return List.of();
         }
-        lastNanos = context.now.nanos();
+        lastNanos = context.nanos();
         List<NodeId> distant = distantNodes();
         List<NodeId> wrong = distant.stream().filter(this::hasWrongClock).toList();
         return Stream.concat(all.take(distant, 1).stream(), wrongClocks.take(wrong, 1).stream())
@@ -42,15 +42,17 @@ final class DistantMeasurements {
 
     /** The order begins after this node, so that nodes which have started together do not all ask the same one. */
     private List<NodeId> distantNodes() {
-        return context.liveness.in(NodeState.ONLINE).stream()
-                .filter(node -> !context.liveness.isMonitored(node))
+        return context.liveness().in(NodeState.ONLINE).stream()
+                .filter(node -> !context.liveness().isMonitored(node))
                 .sorted(Comparator.comparing((NodeId node) -> node.compareTo(context.self()) < 0)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }
 
     private boolean hasWrongClock(NodeId node) {
-        MachineContext.RoundTrip measured = context.roundTrips.get(node);
-        return measured != null && Math.abs(measured.clockOffsetMillis()) > StatusProblems.CLOCK_OFFSET_MILLIS;
+        return context.peers()
+                .roundTripTo(node)
+                .filter(measured -> Math.abs(measured.clockOffsetMillis()) > RoundTrip.MAX_CLOCK_OFFSET_MILLIS)
+                .isPresent();
     }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Takes over the states of distant nodes from the failure decisions in the log or, without a quorum, from the observations that neighbours pass
@@ -22,7 +23,7 @@ final class DistantNodes {
     private final Neighbours neighbours;
     private final NodePresence presence;
     private final QuorumReturn quorumReturn;
-    private final OwnSideReturn ownSide;
+
     private final Map<NodeId, Decision> decisionsSeen = new HashMap<>();
     private final Set<NodeId> postponed = new HashSet<>();
 
@@ -34,32 +35,31 @@ final class DistantNodes {
         this.neighbours = neighbours;
         this.presence = presence;
         this.quorumReturn = quorumReturn;
-        this.ownSide = new OwnSideReturn(context, quorumReturn);
     }
 
     /** Takes over the failure decisions; without a quorum, only those that were postponed. Call once this node has caught up with the log. */
-    void followLog() {
+    void followLog(Predicate<NodeId> isRelayed) {
         boolean isRejoining = quorumReturn.isRejoining();
         // The new leader is about to record the losses that neighbours have passed on during the election.
         boolean keepsLosses = quorumReturn.isRepairing();
-        ownSide.update();
-        decisionsSeen.keySet().retainAll(context.liveness.nodes());
-        postponed.retainAll(context.liveness.nodes());
-        for (Peer peer : context.liveness.peers()) {
-            context.state.nodeCondition(peer.id()).ifPresent(condition -> {
-                if ((isRejoining && peer.state() != NodeState.UNKNOWN) || ownSide.isAwaited(peer.id())) {
+        quorumReturn.updateOwnSide();
+        decisionsSeen.keySet().retainAll(context.liveness().nodes());
+        postponed.retainAll(context.liveness().nodes());
+        for (Peer peer : context.liveness().peers()) {
+            context.state().nodeCondition(peer.id()).ifPresent(condition -> {
+                if ((isRejoining && peer.state() != NodeState.UNKNOWN) || quorumReturn.isAwaited(peer.id())) {
                     postponed.add(peer.id());
                     return;
                 }
-                if (!postponed.remove(peer.id()) && !context.raft.quorum()) {
+                if (!postponed.remove(peer.id()) && !context.raft().quorum()) {
                     return;
                 }
                 var decision = new Decision(condition.state(), condition.awaySinceMillis());
                 Decision before = decisionsSeen.put(peer.id(), decision);
                 boolean isNew = before != null && !before.equals(decision);
-                boolean applies = context.raft.quorum()
+                boolean applies = context.raft().quorum()
                         ? isNew || !keepsLosses || peer.state() != NodeState.OFFLINE
-                        : isNew && !context.relayedObservations.containsKey(peer.id());
+                        : isNew && !isRelayed.test(peer.id());
                 if (applies) {
                     takeOver(new Observation(peer.id(), condition.state(), condition.reason()), isNew);
                 }
@@ -73,11 +73,15 @@ final class DistantNodes {
      * @param isNew whether this is a new failure decision
      */
     void takeOver(Observation reported, boolean isNew) {
-        context.liveness
+        context.liveness()
                 .peer(reported.node())
                 .filter(peer -> peer.state() != reported.state() && prevails(reported, peer, isNew))
-                .ifPresent(peer -> presence.stateReported(
-                        context.liveness.adopt(peer.id(), reported.state(), reported.reason(), context.now)));
+                .ifPresent(peer -> presence.stateReported(context.liveness()
+                        .adopt(
+                                peer.id(),
+                                reported.state(),
+                                reported.reason(),
+                                context.clock().now())));
     }
 
     /** Returns whether a reported state replaces the one that this node has. */
@@ -86,6 +90,6 @@ final class DistantNodes {
         if (peer.isExpected()) {
             return isDistant || (reported.state() != NodeState.ONLINE && !context.wasHeardRecently(peer));
         }
-        return context.isLargeCluster && (isDistant || isNew || peer.state() == NodeState.UNKNOWN);
+        return context.topology().isLargeCluster() && (isDistant || isNew || peer.state() == NodeState.UNKNOWN);
     }
 }

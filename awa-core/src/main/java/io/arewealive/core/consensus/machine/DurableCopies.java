@@ -28,9 +28,9 @@ final class DurableCopies {
     }
 
     int count(long index) {
-        Membership membership = context.raft.membership();
+        Membership membership = context.raft().membership();
         if (context.isLeader()) {
-            return 1 + (int) context.raft.countCopies(index, context.self());
+            return 1 + (int) context.raft().countCopies(index, context.self());
         }
         boolean isOnlyVoter = membership.voters().equals(Set.of(context.self())) && !membership.isJoint();
         int majority =
@@ -45,8 +45,8 @@ final class DurableCopies {
 
     /** An entry was not confirmed in time. Replies no longer wait for the observers that lack it until they have it. */
     void timedOut(long index) {
-        for (NodeId node : context.liveness.in(NodeState.ONLINE)) {
-            if (context.raft.position(node).orElse(index) < index) {
+        for (NodeId node : context.liveness().in(NodeState.ONLINE)) {
+            if (context.raft().position(node).orElse(index) < index) {
                 slowObservers.merge(node, index, Math::max);
             }
         }
@@ -56,9 +56,9 @@ final class DurableCopies {
 
         slowObservers
                 .entrySet()
-                .removeIf(each -> context.raft.position(each.getKey()).orElse(0) >= each.getValue());
-        return context.liveness.in(NodeState.ONLINE).stream()
-                .anyMatch(node -> context.raft.position(node).isPresent() && !slowObservers.containsKey(node));
+                .removeIf(each -> context.raft().position(each.getKey()).orElse(0) >= each.getValue());
+        return context.liveness().in(NodeState.ONLINE).stream()
+                .anyMatch(node -> context.raft().position(node).isPresent() && !slowObservers.containsKey(node));
     }
 
     private static int majority(Set<NodeId> voters) {

@@ -33,21 +33,21 @@ final class Epochs {
     /** Returns whether a message belongs to this node's epoch, and reports a conflicting epoch of the same number. */
     boolean isCurrent(Input.Received in) {
         Epoch theirs = in.message().epoch();
-        if (theirs.isRivalOf(context.epoch) && conflictingNodes.put(in.from(), context.now.nanos()) == null) {
+        if (theirs.isRivalOf(context.epoch()) && conflictingNodes.put(in.from(), context.nanos()) == null) {
             context.emit(new Effect.LogLine(Severity.CRITICAL, describeConflict(in.from())));
-            context.changedNow();
+            context.changes().changedNow();
         }
-        return theirs.equals(context.epoch);
+        return theirs.equals(context.epoch());
     }
 
     /** Returns whether a message belongs to a later epoch. */
     boolean isLater(Input.Received in) {
-        return in.message().epoch().isAfter(context.epoch);
+        return in.message().epoch().isAfter(context.epoch());
     }
 
     /** Switches to a new epoch and discards all state of the previous one. The other parts of the machine must be reset as well. */
     void begin(Epoch next) {
-        if (context.raft.lastIndex() > 0) {
+        if (context.raft().lastIndex() > 0) {
             reportLogSetAside(next);
         }
         context.beginEpoch(next);
@@ -56,19 +56,20 @@ final class Epochs {
     }
 
     private void reportLogSetAside(Epoch next) {
-        String former = Long.toString(context.epoch.number());
-        context.localEvents.add(
-                EventType.DEGRADED,
-                Severity.WARNING,
-                context.setup.self().name(),
-                "epoch " + next.number() + " of the cluster began without this node: its log of epoch " + former
-                        + " is set aside, and all data is fetched again",
-                Map.of("epoch", Long.toString(next.number()), "former", former));
+        String former = Long.toString(context.epoch().number());
+        context.localEvents()
+                .add(
+                        EventType.DEGRADED,
+                        Severity.WARNING,
+                        context.setup().self().name(),
+                        "epoch " + next.number() + " of the cluster began without this node: its log of epoch " + former
+                                + " is set aside, and all data is fetched again",
+                        Map.of("epoch", Long.toString(next.number()), "former", former));
     }
 
     /** Switches to an epoch that this node has started itself. The other parts of the machine must be reset as well. */
     void formed(ClusterEntry cluster) {
-        String which = "cluster=" + context.setup.cluster() + " id=" + cluster.clusterId();
+        String which = "cluster=" + context.setup().cluster() + " id=" + cluster.clusterId();
         context.emit(
                 cluster.epoch().equals(Epoch.FIRST)
                         ? new Effect.LogLine(Severity.INFO, "bootstrapped " + which)
@@ -76,7 +77,7 @@ final class Epochs {
                                 Severity.WARNING,
                                 "formed " + which + " again as epoch "
                                         + cluster.epoch().number() + ", because its former nodes are gone; it "
-                                        + (context.raft.lastIndex() > 0
+                                        + (context.raft().lastIndex() > 0
                                                 ? "continues with the data of this node"
                                                 : "begins without data")));
         context.beginEpoch(cluster.epoch());
@@ -84,7 +85,7 @@ final class Epochs {
     }
 
     void addProblems(List<Problem> found) {
-        conflictingNodes.values().removeIf(heard -> context.now.nanos() - heard > REPORT_NANOS);
+        conflictingNodes.values().removeIf(heard -> context.nanos() - heard > REPORT_NANOS);
         conflictingNodes
                 .keySet()
                 .forEach(node -> found.add(new Problem(
@@ -92,11 +93,12 @@ final class Epochs {
                         context.nameOf(node),
                         describeConflict(node),
                         "stop the node whose data you want to keep, recover it once more and start it; the other then fetches everything from it;"
-                                + " on this node, recover with: " + context.setup.recovery())));
+                                + " on this node, recover with: "
+                                + context.setup().recovery())));
     }
 
     private String describeConflict(NodeId node) {
-        return context.nameOf(node) + " and this node were both recovered by force, as epoch " + context.epoch.number()
-                + ": each has writes that the other one lacks";
+        return context.nameOf(node) + " and this node were both recovered by force, as epoch "
+                + context.epoch().number() + ": each has writes that the other one lacks";
     }
 }

@@ -10,6 +10,7 @@ import io.arewealive.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -58,21 +59,21 @@ final class FactsDirectory {
 
     /** Handles a report on the leader. */
     void reported(NodeId from, long incarnation, Report report) {
-        if (term != context.raft.term()) {
-            term = context.raft.term();
+        if (term != context.raft().term()) {
+            term = context.raft().term();
             entries.clear();
         }
         list(from, incarnation, report.facts());
-        list(context.self(), context.setup.incarnation(), statusPolling.ownFacts());
+        list(context.self(), context.setup().incarnation(), statusPolling.ownFacts());
         long seen = report.factsSeen().term() == term ? report.factsSeen().change() : 0;
         if (seen == lastChange) {
             return;
         }
-        entries.keySet().removeIf(node -> context.state.table().find(node).isEmpty());
+        entries.keySet().removeIf(node -> context.state().table().find(node).isEmpty());
         List<ReportedFacts> changed = new ArrayList<>();
         entries.forEach((node, entry) -> {
             if (entry.change() > seen) {
-                long ageMillis = (context.now.nanos() - entry.receivedNanos()) / 1_000_000;
+                long ageMillis = (context.nanos() - entry.receivedNanos()) / 1_000_000;
                 changed.add(new ReportedFacts(node, ageMillis, entry.summary().lag(), entry.facts()));
             }
         });
@@ -81,31 +82,30 @@ final class FactsDirectory {
 
     private void list(NodeId node, long incarnation, NodeFacts facts) {
         boolean paused =
-                facts.pausedMillis() > context.tuning.liveness().suspect().toMillis();
+                facts.pausedMillis() > context.tuning().liveness().suspect().toMillis();
         var summary = new Summary(
                 incarnation, facts.version(), context.lagOf(facts), facts.disk(), paused ? facts.pausedMillis() : 0);
         Listed before = entries.get(node);
         long change = before != null && before.summary().equals(summary) ? before.change() : ++lastChange;
-        entries.put(node, new Listed(summary, change, facts, context.now.nanos()));
+        entries.put(node, new Listed(summary, change, facts, context.nanos()));
     }
 
     /** Handles the leader's reply. Facts that this node has received more recently are kept. */
     void updated(FactsUpdate update) {
         boolean isComplete = true;
         for (ReportedFacts each : update.changed()) {
-            long atNanos = context.now.nanos() - each.ageMillis() * 1_000_000;
-            MachineContext.FactsReceipt known = context.factsReceipts.get(each.node());
-            if (context.liveness.peer(each.node()).isEmpty()) {
+            long atNanos = context.nanos() - each.ageMillis() * 1_000_000;
+            Optional<PeerFacts.Report> known = context.peers().reportOf(each.node());
+            if (context.liveness().peer(each.node()).isEmpty()) {
                 isComplete &= each.node().equals(context.self()); // the row of a new node has not arrived yet
-            } else if (known == null || atNanos - known.atNanos() > 0) {
-                context.facts.put(each.node(), each.facts());
-                context.factsReceipts.put(each.node(), new MachineContext.FactsReceipt(atNanos, each.lag()));
+            } else if (known.isEmpty() || atNanos - known.get().atNanos() > 0) {
+                context.peers().reported(new PeerFacts.Report(each.node(), each.facts(), atNanos, each.lag()));
             }
         }
         if (isComplete) {
             cursor = update.cursor();
         }
-        context.changes.addRows(
-                update.changed().stream().map(ReportedFacts::node).toList());
+        context.changes()
+                .addRows(update.changed().stream().map(ReportedFacts::node).toList());
     }
 }

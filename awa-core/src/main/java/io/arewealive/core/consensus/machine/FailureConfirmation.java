@@ -65,11 +65,11 @@ final class FailureConfirmation {
                 .filter(each -> differsFromLog(node, each))
                 .ifPresent(each -> withdrawn.put(node, each)));
         withdrawn.keySet().forEach(node -> observationsOf(node).remove(observer));
-        long now = context.now.nanos();
+        long now = context.nanos();
         for (Observation each : reported) {
             Received before = withdrawn.get(each.node());
             boolean followsSuspicion = before != null && !before.isOnline();
-            if (context.liveness.peer(each.node()).isPresent()
+            if (context.liveness().peer(each.node()).isPresent()
                     && (followsSuspicion || !returnedObservers.mayBeFromOutage(observer, each))) {
                 long since = before != null && before.isOnline() == (each.state() == NodeState.ONLINE)
                         ? before.sinceNanos()
@@ -85,7 +85,7 @@ final class FailureConfirmation {
     /** Removes outdated observations. Call on every node, because it may become the leader. */
     void update() {
         returnedObservers.update();
-        observations.keySet().retainAll(context.isLeader() ? context.liveness.nodes() : Set.of());
+        observations.keySet().retainAll(context.isLeader() ? context.liveness().nodes() : Set.of());
         observations.forEach((node, byObserver) ->
                 byObserver.entrySet().removeIf(each -> isOutdated(node, each.getKey(), each.getValue())));
         observations.values().removeIf(Map::isEmpty);
@@ -105,8 +105,8 @@ final class FailureConfirmation {
                 nodes.add(node);
             }
         });
-        for (NodeId node : context.liveness.nodes()) {
-            if (context.state
+        for (NodeId node : context.liveness().nodes()) {
+            if (context.state()
                     .nodeCondition(node)
                     .filter(condition -> condition.state() != NodeState.LEFT)
                     .isEmpty()) {
@@ -118,7 +118,7 @@ final class FailureConfirmation {
 
     private boolean isOutdated(NodeId node, NodeId observer, Received observation) {
         return differsFromLog(node, observation)
-                ? context.now.nanos() - observation.lastNanos() > EXPIRY_NANOS
+                ? context.nanos() - observation.lastNanos() > EXPIRY_NANOS
                 : observation.isOnline() || !context.isOnline(observer);
     }
 
@@ -132,7 +132,7 @@ final class FailureConfirmation {
      * @param own what the leader would decide from its own observation alone
      */
     Optional<Command.FailureDecision> decide(Peer peer, Optional<Command.FailureDecision> own) {
-        if (!context.liveness.isMonitored(peer.id())) {
+        if (!context.liveness().isMonitored(peer.id())) {
             return Optional.empty();
         }
         Collection<Received> reports = observationsOf(peer.id()).values();
@@ -154,7 +154,7 @@ final class FailureConfirmation {
         if (losses.size() < REQUIRED_OBSERVERS && reports.stream().anyMatch(this::keepsHearing)) {
             return Optional.of(new Command.FailureDecision(peer.id(), NodeState.ONLINE, ""));
         }
-        boolean wasNeverOnline = context.state.nodeCondition(peer.id()).isEmpty();
+        boolean wasNeverOnline = context.state().nodeCondition(peer.id()).isEmpty();
         return losses.size() >= REQUIRED_OBSERVERS || wasNeverOnline
                 ? losses.stream()
                         .max(Comparator.comparing(
@@ -168,15 +168,16 @@ final class FailureConfirmation {
                 reports.stream().filter(each -> !each.isOnline()).toList();
         return peer.state() == NodeState.ONLINE
                 && !peer.isClosed()
-                && peer.wasHeardAfter(context.now.nanos() - detectionNanos())
+                && peer.wasHeardAfter(context.nanos() - detectionNanos())
                 && (missing.isEmpty() || missing.stream().anyMatch(each -> peer.wasHeardAfter(each.sinceNanos())));
     }
 
     /** Returns whether a silent node has had time to answer the leader. The report may be from before a partition has healed. */
     private boolean hadTimeToAnswer(Received report) {
         return OfflineReason.of(report.reason()) == OfflineReason.PROCESS_ENDED
-                || context.now.nanos() - report.sinceNanos()
-                        >= context.tuning.liveness().confirm().toNanos() / 2 + context.liveness.backoffNanos();
+                || context.nanos() - report.sinceNanos()
+                        >= context.tuning().liveness().confirm().toNanos() / 2
+                                + context.liveness().backoffNanos();
     }
 
     /** Returns whether an observer has heard a node for longer than it would need to notice a failure. */
@@ -185,7 +186,7 @@ final class FailureConfirmation {
     }
 
     private long detectionNanos() {
-        return context.tuning.liveness().detection().toNanos();
+        return context.tuning().liveness().detection().toNanos();
     }
 
     private Map<NodeId, Received> observationsOf(NodeId node) {

@@ -28,7 +28,7 @@ final class FirstNode {
     /** Starts the waiting period: once this node has a network view, others can contact it. */
     void viewChanged() {
         if (listensSinceNanos.isEmpty()) {
-            listensSinceNanos = Optional.of(context.activeNanos());
+            listensSinceNanos = Optional.of(context.clock().activeNanos());
         }
     }
 
@@ -41,7 +41,7 @@ final class FirstNode {
     void clusterAt(String place) {
         if (!decided) {
             decided = true;
-            context.expelled("a cluster named " + context.setup.cluster() + " already exists at " + place
+            context.expelled("a cluster named " + context.setup().cluster() + " already exists at " + place
                     + ", so this node does not bootstrap a second one; if this node has lost its data, start it once with"
                     + " --replace --join " + place + " (awa.node.replace=true, awa.join=" + place
                     + "), or choose another name for a new cluster (awa.cluster)");
@@ -49,7 +49,7 @@ final class FirstNode {
     }
 
     void tick() {
-        if (!decided && listensSinceNanos.isPresent() && deadlineNanos() - context.now.nanos() <= 0) {
+        if (!decided && listensSinceNanos.isPresent() && deadlineNanos() - context.nanos() <= 0) {
             decided = true;
             context.emit(new Effect.Bootstrap(BootstrapConsensus.newClusterId(random)));
         }
@@ -61,6 +61,6 @@ final class FirstNode {
             return Long.MAX_VALUE;
         }
         Duration period = hasConnection ? wait.connected() : wait.silent();
-        return listensSinceNanos.get() + period.toNanos() + context.totalDelayNanos();
+        return listensSinceNanos.get() + period.toNanos() + context.clock().totalDelayNanos();
     }
 }

@@ -21,7 +21,7 @@ import java.util.Set;
  *
  * <p>Called from the node's loop only.
  */
-final class GracefulLeave {
+final class GracefulLeave implements MachinePart {
 
     private static final long REPEAT_NANOS = Duration.ofMillis(200).toNanos();
     private static final long RECENT_CONTACT_NANOS = Duration.ofSeconds(10).toNanos();
@@ -44,32 +44,32 @@ final class GracefulLeave {
 
     void begin(long requestToken, long timeoutNanos) {
         token = requestToken;
-        deadlineNanos = context.now.nanos() + timeoutNanos;
-        nextNanos = context.now.nanos();
+        deadlineNanos = context.nanos() + timeoutNanos;
+        nextNanos = context.nanos();
         active = true;
-        context.leaving = true;
+        context.member().beginLeaving();
     }
 
     void tick() {
         if (!active || done) {
             return;
         }
-        boolean isReplaced = !context.raft.membership().isVoter(context.self()) && isAcknowledged();
-        boolean isIsolated = context.liveness.in(NodeState.ONLINE).isEmpty() || !quorum.isReachable();
-        if (!context.inCluster
+        boolean isReplaced = !context.raft().membership().isVoter(context.self()) && isAcknowledged();
+        boolean isIsolated = context.liveness().in(NodeState.ONLINE).isEmpty() || !quorum.isReachable();
+        if (!context.member().inCluster()
                 || isReplaced
                 || remainsVoter()
                 || isIsolated
-                || deadlineNanos - context.now.nanos() <= 0) {
+                || deadlineNanos - context.nanos() <= 0) {
             done = true;
             warn();
-            context.raft(new RaftInput.Stopping());
+            context.outbox().toRaft(new RaftInput.Stopping());
             announceLeft();
             context.emit(new Effect.LeaveDone(token));
-        } else if (nextNanos - context.now.nanos() <= 0) {
-            nextNanos = context.now.nanos() + REPEAT_NANOS;
+        } else if (nextNanos - context.nanos() <= 0) {
+            nextNanos = context.nanos() + REPEAT_NANOS;
             if (context.isLeader()) {
-                duties.leaving(context.self(), context.setup.incarnation());
+                duties.leaving(context.self(), context.setup().incarnation());
             } else {
                 context.leader().ifPresent(this::announce);
             }
@@ -81,12 +81,12 @@ final class GracefulLeave {
      * other node can become it.
      */
     private boolean remainsVoter() {
-        Membership membership = context.raft.membership();
+        Membership membership = context.raft().membership();
         if (!membership.isVoter(context.self()) || membership.isJoint() || !Roles.keepsVote(context, context.self())) {
             return false;
         }
-        Set<NodeId> online = context.liveness.in(NodeState.ONLINE);
-        boolean hasSuccessor = context.state.table().view().nodes().stream()
+        Set<NodeId> online = context.liveness().in(NodeState.ONLINE);
+        boolean hasSuccessor = context.state().table().view().nodes().stream()
                 .anyMatch(node -> online.contains(node.id())
                         && node.votes().mayVote()
                         && !node.witness()
@@ -98,10 +98,10 @@ final class GracefulLeave {
 
     /** Warns if the remaining nodes cannot decide anything without this one. */
     private void warn() {
-        Set<NodeId> voters = context.raft.membership().voters();
-        Set<NodeId> online = context.liveness.in(NodeState.ONLINE);
+        Set<NodeId> voters = context.raft().membership().voters();
+        Set<NodeId> online = context.liveness().in(NodeState.ONLINE);
         long left = voters.stream().filter(online::contains).count();
-        if (voters.size() == 2 && context.tieBreaker.isReached()) {
+        if (voters.size() == 2 && context.member().tieBreaker().isReached()) {
             return; // the other node continues alone
         }
         boolean endsQuorum = voters.contains(context.self()) && quorum.isReachable() && left <= voters.size() / 2;
@@ -116,13 +116,13 @@ final class GracefulLeave {
 
     /** In a large cluster, only the nodes that this one has been talking to are notified. The others learn it from the log. */
     private void announceLeft() {
-        if (!context.isLargeCluster) {
+        if (!context.topology().isLargeCluster()) {
             context.emit(new Effect.Broadcast(new Message.Left()));
             return;
         }
-        for (NodeId node : context.liveness.nodes()) {
-            if (context.now.nanos() - context.lastSentNanos(node) < RECENT_CONTACT_NANOS
-                    || context.raft.leader().equals(Optional.of(node))) {
+        for (NodeId node : context.liveness().nodes()) {
+            if (context.nanos() - context.outbox().lastSentNanos(node) < RECENT_CONTACT_NANOS
+                    || context.raft().leader().equals(Optional.of(node))) {
                 context.send(node, new Message.Left());
             }
         }
@@ -131,18 +131,19 @@ final class GracefulLeave {
     private void announce(NodeId leader) {
         context.send(leader, new Message.Leaving());
         if (announcedNanos.isEmpty()) {
-            announcedNanos = OptionalLong.of(context.now.nanos());
+            announcedNanos = OptionalLong.of(context.nanos());
         }
     }
 
     /** Returns whether the leader has had enough time to report that it has made this node a voter. */
     private boolean isAcknowledged() {
-        long enough = Math.max(REPEAT_NANOS, context.tuning.liveness().beat().toNanos());
+        long enough = Math.max(REPEAT_NANOS, context.tuning().liveness().beat().toNanos());
         return context.leader().isEmpty()
-                || (announcedNanos.isPresent() && context.now.nanos() - announcedNanos.getAsLong() >= enough);
+                || (announcedNanos.isPresent() && context.nanos() - announcedNanos.getAsLong() >= enough);
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         return active && !done ? Math.min(nextNanos, deadlineNanos) : Long.MAX_VALUE;
     }
 }

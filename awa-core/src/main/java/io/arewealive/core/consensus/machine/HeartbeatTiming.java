@@ -24,14 +24,14 @@ final class HeartbeatTiming {
 
     /** Returns the interval between the heartbeats of this node. */
     long intervalNanos() {
-        return isObserverOfLargeCluster(context.self()) && context.caughtUp && doReceiversAllowForIt()
+        return isObserverOfLargeCluster(context.self()) && context.member().isCaughtUp() && doReceiversAllowForIt()
                 ? 2 * beatNanos()
                 : beatNanos();
     }
 
     private boolean doReceiversAllowForIt() {
-        for (NodeId node : context.heartbeatReceivers()) {
-            if (context.isKnownToLack(node, Protocol.SLOW_HEARTBEATS)) {
+        for (NodeId node : context.topology().heartbeatReceivers()) {
+            if (context.versions().isKnownToLack(node, Protocol.SLOW_HEARTBEATS)) {
                 return false;
             }
         }
@@ -45,7 +45,7 @@ final class HeartbeatTiming {
         }
         // A whole interval would leave too little of a second to tell all nodes of a hang, with the default profile.
         long forInterval = beatNanos() * 3 / 4;
-        return context.raft.quorum() ? Math.max(forInterval, forPauses(facts)) : forInterval;
+        return context.raft().quorum() ? Math.max(forInterval, forPauses(facts)) : forInterval;
     }
 
     /**
@@ -53,9 +53,10 @@ final class HeartbeatTiming {
      * just paused is likely to pause again.
      */
     private long forPauses(NodeFacts facts) {
-        long most = MAX_ALLOWANCE_SUSPECTS * context.tuning.liveness().suspect().toNanos();
+        long most =
+                MAX_ALLOWANCE_SUSPECTS * context.tuning().liveness().suspect().toNanos();
         long uptimeNanos = facts.uptimeMillis() * 1_000_000;
-        if (uptimeNanos < (facts.synced() ? MachineContext.STARTUP_NANOS : MAX_CATCH_UP_NANOS)) {
+        if (uptimeNanos < (facts.synced() ? StepClock.STARTUP_NANOS : MAX_CATCH_UP_NANOS)) {
             return most;
         }
         long pauseNanos = facts.pausedMillis() * 1_000_000;
@@ -63,10 +64,11 @@ final class HeartbeatTiming {
     }
 
     private boolean isObserverOfLargeCluster(NodeId node) {
-        return context.isLargeCluster && !context.raft.membership().isVoter(node);
+        return context.topology().isLargeCluster()
+                && !context.raft().membership().isVoter(node);
     }
 
     private long beatNanos() {
-        return context.tuning.liveness().beat().toNanos();
+        return context.tuning().liveness().beat().toNanos();
     }
 }

@@ -43,17 +43,17 @@ final class JoinStatus {
         this.bootstrap = bootstrap;
         this.refusedPeers = refusedPeers;
         this.discoveryProblem = discoveryProblem;
-        this.nextNanos = context.now.nanos() + TIMEOUT_NANOS;
+        this.nextNanos = context.nanos() + TIMEOUT_NANOS;
     }
 
     /** Sets the addresses in {@code awa.join} whose names cannot be resolved. */
     void namesUnknown(Set<String> addresses) {
         unresolvedAddresses = addresses;
-        context.changed();
+        context.changes().changed();
     }
 
     void tick() {
-        if (!isWaiting() || nextNanos - context.now.nanos() > 0) {
+        if (!isWaiting() || nextNanos - context.nanos() > 0) {
             return;
         }
         String reason = reason();
@@ -62,7 +62,7 @@ final class JoinStatus {
             boolean isExpected = usesDatabase() && !hasLogged;
             hasLogged = true;
             lastMessage = isExpected ? "" : reason;
-            nextNanos = context.now.nanos() + REPORT_INTERVAL_NANOS;
+            nextNanos = context.nanos() + REPORT_INTERVAL_NANOS;
             context.emit(new Effect.LogLine(
                     isExpected ? Severity.INFO : Severity.WARNING,
                     "has not joined a cluster yet: " + reason + (usesDatabase() ? "; " + remedy() : "")));
@@ -74,7 +74,7 @@ final class JoinStatus {
         return isWaiting()
                 ? Optional.of(new Problem(
                         Severity.WARNING,
-                        context.setup.self().name(),
+                        context.setup().self().name(),
                         "this node has not joined a cluster yet: " + reason(),
                         remedy()))
                 : discoveryProblem.get();
@@ -82,7 +82,7 @@ final class JoinStatus {
 
     /** Returns whether this node is waiting to join. A node that was refused is not; its refusal is reported elsewhere. */
     private boolean isWaiting() {
-        return !context.inCluster && context.refusal.isEmpty();
+        return !context.member().inCluster() && context.member().refusal().isEmpty();
     }
 
     private String reason() {
@@ -94,12 +94,12 @@ final class JoinStatus {
         discoveryProblem.get().map(Problem::message).ifPresent(reasons::add);
         portMismatch()
                 .ifPresent(address -> reasons.add(address + " is this host, but this node listens on "
-                        + context.setup.self().address()));
+                        + context.setup().self().address()));
         mismatch().map(Problem::message).ifPresent(reasons::add);
         if (reasons.isEmpty()
                 && isAlone()
                 && !usesDatabase()
-                && context.setup.join().isEmpty()) {
+                && context.setup().join().isEmpty()) {
             reasons.add("no setting says how to find one");
         }
         if (reasons.isEmpty()) {
@@ -129,9 +129,9 @@ final class JoinStatus {
                 .map(Problem::remedy)
                 .or(() -> portMismatch()
                         .map(unused -> "correct the port in awa.join or awa.node.port, and start it again"))
-                .orElseGet(() -> context.setup.join().isEmpty()
+                .orElseGet(() -> context.setup().join().isEmpty()
                         ? "set awa.join to a node of the cluster, or awa.first=true on the first node; instances with a common database can use awa.discovery=database"
-                        : "make sure that " + String.join(", ", context.setup.join()) + " are running and reachable");
+                        : "make sure that " + String.join(", ", context.setup().join()) + " are running and reachable");
     }
 
     /** Returns the mismatch with another node, if this node is isolated: its own keys or cluster name may be wrong. */
@@ -141,22 +141,24 @@ final class JoinStatus {
 
     /** Returns an address in {@code awa.join} that differs from the one of this node only in its port, if the list does not contain this node. */
     private Optional<String> portMismatch() {
-        String own = context.setup.self().address();
+        String own = context.setup().self().address();
         String host = own.substring(0, own.lastIndexOf(':') + 1);
         return bootstrap
                 .filter(consensus -> !consensus.isListed())
-                .flatMap(unused -> context.setup.join().stream()
+                .flatMap(unused -> context.setup().join().stream()
                         .filter(address -> address.startsWith(host))
                         .findFirst());
     }
 
     private boolean usesDatabase() {
-        return context.setup.arrival().discovery().isPresent();
+        return context.setup().arrival().discovery().isPresent();
     }
 
     /** Returns whether this node hears no other one, in the view or outside it. */
     boolean isAlone() {
-        return context.view.size() <= 1
-                && (context.inCluster ? context.liveness.in(NodeState.ONLINE).isEmpty() : !joining.hasReachedMember());
+        return context.topology().view().size() <= 1
+                && (context.member().inCluster()
+                        ? context.liveness().in(NodeState.ONLINE).isEmpty()
+                        : !joining.hasReachedMember());
     }
 }

@@ -48,7 +48,7 @@ final class Joining {
     Joining(MachineContext context, RandomGenerator random) {
         this.context = context;
         this.random = random;
-        this.nextNanos = context.now.nanos();
+        this.nextNanos = context.nanos();
     }
 
     /** Returns why this node has not joined yet, as reported by the last node that replied. */
@@ -60,11 +60,11 @@ final class Joining {
     void renamed() {
         adopting = false;
         candidates = new ArrayList<>();
-        nextNanos = context.now.nanos();
+        nextNanos = context.nanos();
     }
 
     void viewChanged() {
-        nextNanos = Math.min(nextNanos, context.now.nanos());
+        nextNanos = Math.min(nextNanos, context.nanos());
     }
 
     /**
@@ -72,10 +72,10 @@ final class Joining {
      * start, cannot admit this node, so it does not wait for them.
      */
     void memberReached(NodeId member) {
-        if (!context.view.contains(member)) {
-            lastReachedNanos = context.now.nanos();
-            if (outsideView.putIfAbsent(member, context.now.nanos() + VIEW_WAIT_NANOS) == null) {
-                context.changedNow();
+        if (!context.topology().view().contains(member)) {
+            lastReachedNanos = context.nanos();
+            if (outsideView.putIfAbsent(member, context.nanos() + VIEW_WAIT_NANOS) == null) {
+                context.changes().changedNow();
             }
             return;
         }
@@ -89,7 +89,7 @@ final class Joining {
 
     /** Returns whether a member that is not in the view has answered recently. */
     boolean hasReachedMember() {
-        return !outsideView.isEmpty() && context.now.nanos() - lastReachedNanos < 2 * REFUSED_RETRY_NANOS;
+        return !outsideView.isEmpty() && context.nanos() - lastReachedNanos < 2 * REFUSED_RETRY_NANOS;
     }
 
     /** Returns the nodes known to be in the cluster. */
@@ -98,16 +98,16 @@ final class Joining {
     }
 
     void tick() {
-        if (context.inCluster || adopting || nextNanos - context.now.nanos() > 0) {
+        if (context.member().inCluster() || adopting || nextNanos - context.nanos() > 0) {
             return;
         }
-        nextNanos = context.now.nanos() + ATTEMPT_NANOS;
+        nextNanos = context.nanos() + ATTEMPT_NANOS;
         if (candidates.isEmpty()) {
-            candidates = new ArrayList<>(context.otherNodes);
-            members.retainAll(context.view);
-            outsideView.keySet().removeAll(context.view);
+            candidates = new ArrayList<>(context.topology().otherNodes());
+            members.retainAll(context.topology().view());
+            outsideView.keySet().removeAll(context.topology().view());
             outsideView.forEach((member, fromNanos) -> {
-                if (context.now.nanos() - fromNanos >= 0) {
+                if (context.nanos() - fromNanos >= 0) {
                     candidates.add(member);
                     members.add(member);
                 }
@@ -116,25 +116,25 @@ final class Joining {
             candidates.sort(Comparator.comparing(members::contains));
         }
         if (candidates.isEmpty()) {
-            nextNanos = context.now.nanos() + (outsideView.isEmpty() ? ATTEMPT_NANOS : RETRY_NANOS);
+            nextNanos = context.nanos() + (outsideView.isEmpty() ? ATTEMPT_NANOS : RETRY_NANOS);
         } else {
             askedNode = Optional.of(candidates.remove(candidates.size() - 1));
             context.send(
                     askedNode.get(),
                     new Message.Join(
-                            context.setup.self(), context.setup.arrival().replace()));
+                            context.setup().self(), context.setup().arrival().replace()));
         }
     }
 
     /** Handles the reply to a join request. Returns the cluster that this node now belongs to, if it was admitted. */
     Optional<UUID> answered(Message.JoinReply answer) {
-        if (context.inCluster || adopting) {
+        if (context.member().inCluster() || adopting) {
             return Optional.empty();
         }
         switch (answer.result()) {
             case IN -> {
                 obstacle = Optional.empty();
-                context.refusal = Optional.empty();
+                context.member().admitted();
                 return Optional.of(answer.clusterId());
             }
             case ADOPT -> {
@@ -144,18 +144,18 @@ final class Joining {
             case REFUSED, OUT, OLD -> {
                 obstacle = Optional.of(answer.message());
                 context.refused(answer.message());
-                nextNanos = context.now.nanos() + REFUSED_RETRY_NANOS;
+                nextNanos = context.nanos() + REFUSED_RETRY_NANOS;
             }
             case LATER -> {
                 obstacle = Optional.of(answer.message());
-                nextNanos = context.now.nanos() + RETRY_NANOS;
+                nextNanos = context.nanos() + RETRY_NANOS;
             }
         }
         return Optional.empty();
     }
 
     long deadlineNanos() {
-        return context.inCluster || adopting ? Long.MAX_VALUE : nextNanos;
+        return context.member().inCluster() || adopting ? Long.MAX_VALUE : nextNanos;
     }
 
     /** Like {@code Collections.shuffle}, which accepts a {@code RandomGenerator} only in later Java versions. */

@@ -15,7 +15,7 @@ import java.util.Set;
  * leader ({@link LeaderReports}), which writes confirmed failures to the log ({@link FailureConfirmation}), from which all nodes take them over
  * ({@link DistantNodes}). Without a quorum, the {@link ObservationRelay} replaces the log. Called from the node's loop only.
  */
-final class LargeClusterMonitoring {
+final class LargeClusterMonitoring implements MachinePart {
     /** The interval at which the selection is repeated although nothing has changed, so that whatever has expired is removed. */
     private static final long UPDATE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -28,7 +28,10 @@ final class LargeClusterMonitoring {
     private final MachineContext context;
     private final StatusPolling statusPolling;
     private final NodePresence presence;
-    private final LeaderDuties duties;
+
+    /** Lets the leader reconsider its failure decisions. */
+    private final Runnable onEvidence;
+
     private final FailureConfirmation confirmation;
     private final ViewSuspension viewSuspension;
     private final AbsentNodePings absentNodePings;
@@ -62,13 +65,13 @@ final class LargeClusterMonitoring {
             MachineContext context,
             StatusPolling statusPolling,
             NodePresence presence,
-            LeaderDuties duties,
+            Runnable onEvidence,
             FailureConfirmation confirmation,
             TreeRouting routing) {
         this.context = context;
         this.statusPolling = statusPolling;
         this.presence = presence;
-        this.duties = duties;
+        this.onEvidence = onEvidence;
         this.confirmation = confirmation;
         this.viewSuspension = new ViewSuspension(context);
         this.absentNodePings = new AbsentNodePings(context, statusPolling);
@@ -97,12 +100,12 @@ final class LargeClusterMonitoring {
     void received(NodeId from, long incarnation, MonitoringMessage message) {
         if (message instanceof MonitoringMessage.Report report
                 && context.isLeader()
-                && context.liveness.peer(from).isPresent()
+                && context.liveness().peer(from).isPresent()
                 && !factsDirectory.isOvertaken(from, incarnation, report)) {
             factsDirectory.reported(from, incarnation, report);
             if (confirmation.reported(from, report.observations())) {
                 basis = Optional.empty();
-                duties.runSoon();
+                onEvidence.run();
             }
             report.observations().stream()
                     .filter(each -> OfflineReason.of(each.reason()) == OfflineReason.PROCESS_ENDED)
@@ -113,16 +116,16 @@ final class LargeClusterMonitoring {
         } else if (message instanceof MonitoringMessage.Relay relayed) {
             relay.received(from, relayed);
         } else if (message instanceof MonitoringMessage.UpstreamLost lost
-                && context.preferredUpstreams.contains(lost.upstream())) {
-            context.raft(new RaftInput.UpstreamLost(lost.upstream()));
+                && context.topology().preferredUpstreams().contains(lost.upstream())) {
+            context.outbox().toRaft(new RaftInput.UpstreamLost(lost.upstream()));
         }
     }
 
     /** Lets the leader look for a process that is reported to have ended, as if its own connection had closed. */
     private void checkProcess(MonitoringMessage.Observation ended) {
-        if (context.liveness
+        if (context.liveness()
                 .peer(ended.node())
-                .filter(peer -> !context.liveness.isMonitored(peer.id()))
+                .filter(peer -> !context.liveness().isMonitored(peer.id()))
                 .isPresent()) {
             presence.connectionClosed(ended.node());
         }
@@ -131,36 +134,41 @@ final class LargeClusterMonitoring {
     /** Lets the leader ask a node that is reported to be back. With a view, it asks when the node appears there. */
     private void checkReturn(MonitoringMessage.Observation observation) {
         NodeId node = observation.node();
-        if (context.isViewSuspended && observation.state() == NodeState.ONLINE && !context.isOnline(node)) {
+        if (context.topology().isViewSuspended()
+                && observation.state() == NodeState.ONLINE
+                && !context.isOnline(node)) {
             statusPolling.ask(node);
         }
     }
 
     /** Asks the leader for the latest facts of the distant nodes. */
     void refreshFacts() {
-        if (context.isLargeCluster) {
+        if (context.topology().isLargeCluster()) {
             reports.sendDirectly();
         }
     }
 
-    void resetForEpoch() {
+    @Override
+    public void resetForEpoch() {
         factsDirectory.resetForEpoch();
         basis = Optional.empty();
     }
 
     void tick() {
         boolean wasActive = isActive;
-        isActive = Math.max(context.liveness.nodes().size() + 1, context.view.size())
-                        > context.tuning.sizes().fullMesh()
+        isActive = Math.max(
+                                context.liveness().nodes().size() + 1,
+                                context.topology().view().size())
+                        > context.tuning().sizes().fullMesh()
                 || viewSuspension.wasEverSuspended();
         if (!isActive && !wasActive && !OverloadBackoff.isActive(context)) {
             return;
         }
         boolean hasChanged = isActive != wasActive || !basis.equals(Optional.of(currentBasis()));
         if (hasChanged) {
-            unsettledUntilNanos = context.now.nanos() + SETTLING_NANOS;
+            unsettledUntilNanos = context.nanos() + SETTLING_NANOS;
         }
-        if (hasChanged || context.now.nanos() - nextUpdateNanos >= 0) {
+        if (hasChanged || context.nanos() - nextUpdateNanos >= 0) {
             update();
         }
         reports.tick();
@@ -185,8 +193,8 @@ final class LargeClusterMonitoring {
         neighbours.select(examined);
         relay.setActive(isActive && !hasQuorum); // a neighbour may still count more than six nodes if this one does not
         long transitions = presence.transitionCount();
-        if (context.caughtUp) {
-            distantNodes.followLog();
+        if (context.member().isCaughtUp()) {
+            distantNodes.followLog(node -> relay.latestOf(node).isPresent());
         }
         if (transitions != presence.transitionCount()) {
             neighbours.select(examined);
@@ -195,30 +203,34 @@ final class LargeClusterMonitoring {
         reports.update();
         pullTree.update();
         basis = Optional.of(currentBasis());
-        context.hasSettledNeighbours = context.now.nanos() - unsettledUntilNanos > 0
-                && hasQuorum
-                && examined.isEmpty()
-                && neighbours.isAtRest();
-        nextUpdateNanos =
-                context.now.nanos() + (context.hasSettledNeighbours ? RESTING_INTERVAL_NANOS : UPDATE_INTERVAL_NANOS);
+        boolean isSettled =
+                context.nanos() - unsettledUntilNanos > 0 && hasQuorum && examined.isEmpty() && neighbours.isAtRest();
+        context.topology().neighboursSettled(isSettled);
+        nextUpdateNanos = context.nanos() + (isSettled ? RESTING_INTERVAL_NANOS : UPDATE_INTERVAL_NANOS);
     }
 
     private boolean hasQuorum() {
-        return context.caughtUp && context.raft.quorum();
+        return context.member().isCaughtUp() && context.raft().quorum();
     }
 
     private Basis currentBasis() {
         return new Basis(
                 presence.transitionCount() + presence.membershipChangeCount(),
-                context.state.failureDecisions().alarms().changeCount(),
-                context.state.protocolChangeCount(),
-                context.raft.membership(),
-                context.leaderContact.map(MachineContext.LeaderContact::leader),
+                context.state().failureDecisions().alarms().changeCount(),
+                context.state().protocolChangeCount(),
+                context.raft().membership(),
+                context.member().leaderContact().map(LocalMember.LeaderContact::leader),
                 context.isLeader(),
                 hasQuorum());
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         return relay.deadlineNanos();
+    }
+
+    /** Returns the latest observation of a node that neighbours have passed on since the quorum was lost. */
+    Optional<MonitoringMessage.RelayedObservation> relayedObservation(NodeId node) {
+        return relay.latestOf(node);
     }
 }

@@ -6,7 +6,6 @@ import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.state.NodeConditions.NodeCondition;
 import io.arewealive.core.consensus.state.NodeProgress;
 import io.arewealive.node.Lifetime;
@@ -19,14 +18,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.random.RandomGenerator;
 
 /**
  * Duties of the leader besides replication: announces its election, records failure decisions, removes ephemeral nodes that are gone, and selects
  * the voters. Called from the node's loop only.
  */
-final class LeaderDuties {
+final class LeaderDuties implements MachinePart {
 
     static final String AUTHOR = "cluster";
 
@@ -35,21 +32,19 @@ final class LeaderDuties {
     private static final long VOTER_CHANGE_RETRY_NANOS = Duration.ofMillis(500).toNanos();
     private static final long PROGRESS_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long FOLLOWER_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
+
     private static final long LEAVING_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long FIRST_HEARTBEAT_TIMEOUT_NANOS =
             Duration.ofSeconds(10).toNanos();
     private static final long TRANSFER_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long EPHEMERAL_RETENTION_NANOS = Duration.ofMinutes(10).toNanos();
 
-    private static final long UUID_VERSION_MASK = ~0xF000L;
-
     private final MachineContext context;
     private final CommandSubmissions submissions;
     private final VoterSelection voterSelection;
     private final StaleVoters staleVoters;
     private final FailureConfirmation confirmation;
-    private final RandomGenerator random;
+
     private final Map<NodeId, CommandId> pendingCommands = new HashMap<>();
     private final Map<NodeId, CommandId> pendingStarts = new HashMap<>();
     private final Map<NodeId, Leave> leaving = new HashMap<>();
@@ -72,27 +67,21 @@ final class LeaderDuties {
             MachineContext context,
             CommandSubmissions submissions,
             StaleVoters staleVoters,
-            FailureConfirmation confirmation,
-            RandomGenerator random) {
+            FailureConfirmation confirmation) {
         this.context = context;
         this.submissions = submissions;
         this.voterSelection = new VoterSelection(context);
         this.staleVoters = staleVoters;
         this.confirmation = confirmation;
-        this.random = random;
-        this.nextNanos = context.now.nanos();
-        this.voterChangesPausedUntilNanos = context.now.nanos();
-        this.nextTransferNanos = context.now.nanos();
-        this.nextProgressNanos = context.now.nanos();
+
+        this.nextNanos = context.nanos();
+        this.voterChangesPausedUntilNanos = context.nanos();
+        this.nextTransferNanos = context.nanos();
+        this.nextProgressNanos = context.nanos();
     }
 
-    /** Creates an id for a command of this node. Only this node repeats such a command, so the id contains no log position. */
-    CommandId newCommandId() {
-        return new CommandId(new UUID(random.nextLong() & UUID_VERSION_MASK, random.nextLong()));
-    }
-
-    /** A new epoch has begun, whose terms are counted separately. */
-    void resetForEpoch() {
+    @Override
+    public void resetForEpoch() {
         leadingTerm = -1;
         announcedTerm = -1;
         leaving.clear();
@@ -102,43 +91,43 @@ final class LeaderDuties {
 
     /** A node is about to stop. */
     void leaving(NodeId node, long incarnation) {
-        leaving.put(node, new Leave(incarnation, context.now.nanos()));
-        nextNanos = context.now.nanos();
+        leaving.put(node, new Leave(incarnation, context.nanos()));
+        nextNanos = context.nanos();
     }
 
     /** Runs the duties in the next step because something has changed. */
     void runSoon() {
-        nextNanos = Math.min(nextNanos, context.now.nanos());
+        nextNanos = Math.min(nextNanos, context.nanos());
     }
 
     void tick() {
-        if (nextNanos - context.now.nanos() > 0) {
+        if (nextNanos - context.nanos() > 0) {
             return;
         }
-        nextNanos = context.now.nanos() + INTERVAL_NANOS;
+        nextNanos = context.nanos() + INTERVAL_NANOS;
         leaving.entrySet().removeIf(entry -> isOver(entry.getKey(), entry.getValue()));
         if (!context.isLeader()) {
             isVoterChangePending = false;
-            nextNanos = context.now.nanos() + FOLLOWER_INTERVAL_NANOS;
+            nextNanos = context.nanos() + FOLLOWER_INTERVAL_NANOS;
             return;
         }
-        if (leadingTerm != context.raft.term()) {
-            leadingTerm = context.raft.term();
+        if (leadingTerm != context.raft().term()) {
+            leadingTerm = context.raft().term();
             offlineSince.clear();
             silentSince.clear();
         }
-        offlineSince.keySet().removeIf(id -> context.state.table().find(id).isEmpty());
-        silentSince.keySet().removeIf(id -> context.state.table().find(id).isEmpty());
+        offlineSince.keySet().removeIf(id -> context.state().table().find(id).isEmpty());
+        silentSince.keySet().removeIf(id -> context.state().table().find(id).isEmpty());
         boolean hasName = context.isInTable();
-        if (announcedTerm != context.raft.term() && hasName) {
-            announcedTerm = context.raft.term();
+        if (announcedTerm != context.raft().term() && hasName) {
+            announcedTerm = context.raft().term();
             submit(new Command.Elected(context.self(), announcedTerm));
         }
         pendingCommands.values().removeIf(id -> !submissions.isPending(id));
         pendingStarts.values().removeIf(id -> !submissions.isPending(id));
-        context.state.table().view().nodes().forEach(this::updateNode);
-        if (nextProgressNanos - context.now.nanos() <= 0) {
-            nextProgressNanos = context.now.nanos() + PROGRESS_INTERVAL_NANOS;
+        context.state().table().view().nodes().forEach(this::updateNode);
+        if (nextProgressNanos - context.nanos() <= 0) {
+            nextProgressNanos = context.nanos() + PROGRESS_INTERVAL_NANOS;
         }
         updateVoters();
         transferLeadership();
@@ -146,8 +135,8 @@ final class LeaderDuties {
 
     /** Returns whether an announced stop is long past, or the node has been started again and may vote. */
     private boolean isOver(NodeId node, Leave leave) {
-        return context.now.nanos() - leave.sinceNanos() > LEAVING_NANOS
-                || context.liveness
+        return context.nanos() - leave.sinceNanos() > LEAVING_NANOS
+                || context.liveness()
                         .peer(node)
                         .filter(peer -> peer.incarnation() > leave.incarnation())
                         .isPresent();
@@ -158,7 +147,7 @@ final class LeaderDuties {
         if (pendingCommands.containsKey(node.id())) {
             return;
         }
-        Optional<NodeCondition> standing = context.state.nodeCondition(node.id());
+        Optional<NodeCondition> standing = context.state().nodeCondition(node.id());
         Optional<Command.FailureDecision> verdict = failureDecision(node)
                 .filter(v -> !standing.map(NodeCondition::state).equals(Optional.of(v.state())));
         if (verdict.isPresent()) {
@@ -166,16 +155,18 @@ final class LeaderDuties {
         } else if (node.lifetime() == Lifetime.EPHEMERAL
                 && standing.filter(s -> isExpired(node.id(), s)).isPresent()) {
             pendingCommands.put(node.id(), submit(new Command.Edit(new TableEdit.Delete(node.id(), false))));
-        } else if (context.protocol(node.id()) != context.state.protocol(node.id())) {
-            pendingCommands.put(node.id(), submit(new Command.SetProtocol(node.id(), context.protocol(node.id()))));
-        } else if (context.raft.membership().isVoter(node.id()) && !pendingStarts.containsKey(node.id())) {
+        } else if (context.versions().of(node.id()) != context.state().protocol(node.id())) {
+            pendingCommands.put(
+                    node.id(),
+                    submit(new Command.SetProtocol(node.id(), context.versions().of(node.id()))));
+        } else if (context.raft().membership().isVoter(node.id()) && !pendingStarts.containsKey(node.id())) {
             recordProgress(node.id());
         }
     }
 
     /** Records the starts of all voters after a change of the leader or the voters, before later commands of clients. */
     void recordStarts() {
-        context.raft.membership().voters().forEach(this::recordStart);
+        context.raft().membership().voters().forEach(this::recordStart);
     }
 
     /**
@@ -184,13 +175,13 @@ final class LeaderDuties {
      */
     void recordStart(NodeId voter) {
         if (!context.isLeader()
-                || !context.raft.membership().isVoter(voter)
-                || context.state.table().find(voter).isEmpty()) {
+                || !context.raft().membership().isVoter(voter)
+                || context.state().table().find(voter).isEmpty()) {
             return;
         }
         NodeProgress reported = progressOf(voter);
         CommandId before = pendingStarts.get(voter);
-        if (reported.incarnation() > context.state.progress(voter).incarnation()
+        if (reported.incarnation() > context.state().progress(voter).incarnation()
                 && (before == null || !submissions.isPending(before))) {
             pendingStarts.put(
                     voter, submit(new Command.RecordProgress(voter, reported.incarnation(), reported.applied())));
@@ -199,18 +190,18 @@ final class LeaderDuties {
 
     private NodeProgress progressOf(NodeId voter) {
         return voter.equals(context.self())
-                ? new NodeProgress(context.setup.incarnation(), context.raft.applied())
+                ? new NodeProgress(context.setup().incarnation(), context.raft().applied())
                 : staleVoters.received(voter);
     }
 
     /** Records how far a voter has applied the log: when the voter is lost, and at intervals after changes. */
     private void recordProgress(NodeId voter) {
         NodeProgress reported = progressOf(voter);
-        NodeProgress recorded = context.state.progress(voter);
+        NodeProgress recorded = context.state().progress(voter);
         boolean lost = !context.isOnline(voter);
-        boolean changed = nextProgressNanos - context.now.nanos() <= 0
-                && recorded.applied() < context.state.lastChangeIndex()
-                && context.raft.membership().voters().size() > 1;
+        boolean changed = nextProgressNanos - context.nanos() <= 0
+                && recorded.applied() < context.state().lastChangeIndex()
+                && context.raft().membership().voters().size() > 1;
         if ((lost || changed) && reported.applied() > recorded.applied()) {
             pendingCommands.put(
                     voter, submit(new Command.RecordProgress(voter, reported.incarnation(), reported.applied())));
@@ -226,17 +217,18 @@ final class LeaderDuties {
             offlineSince.remove(node);
             return standing.state() == NodeState.LEFT;
         }
-        long since = offlineSince.computeIfAbsent(node, first -> context.now.nanos());
-        return context.now.nanos() - since > EPHEMERAL_RETENTION_NANOS || context.isGone.test(node);
+        long since = offlineSince.computeIfAbsent(node, first -> context.nanos());
+        return context.nanos() - since > EPHEMERAL_RETENTION_NANOS
+                || context.discovery().isGone(node);
     }
 
     private Optional<Command.FailureDecision> failureDecision(Node node) {
         if (node.id().equals(context.self())) {
             return Optional.of(new Command.FailureDecision(node.id(), NodeState.ONLINE, ""));
         }
-        return context.liveness
+        return context.liveness()
                 .peer(node.id())
-                .flatMap(peer -> context.isLargeCluster
+                .flatMap(peer -> context.topology().isLargeCluster()
                         ? confirmation.decide(peer, ownDecision(node, peer))
                         : ownDecision(node, peer));
     }
@@ -257,41 +249,45 @@ final class LeaderDuties {
 
     /** Returns whether a node has not been heard for too long since this leader learned of it. A node that has just joined is heard shortly. */
     private boolean isSilentTooLong(NodeId node) {
-        long since = silentSince.computeIfAbsent(node, first -> context.now.nanos());
-        return context.now.nanos() - since > FIRST_HEARTBEAT_TIMEOUT_NANOS;
+        long since = silentSince.computeIfAbsent(node, first -> context.nanos());
+        return context.nanos() - since > FIRST_HEARTBEAT_TIMEOUT_NANOS;
     }
 
     private void updateVoters() {
-        if (context.raft.membership().isJoint()) {
+        if (context.raft().membership().isJoint()) {
             replicateTime();
         }
         if (isVoterChangePending
-                || context.raft.membership().isJoint()
-                || voterChangesPausedUntilNanos - context.now.nanos() > 0) {
+                || context.raft().membership().isJoint()
+                || voterChangesPausedUntilNanos - context.nanos() > 0) {
             return;
         }
         Set<NodeId> gone = new HashSet<>(leaving.keySet());
-        gone.addAll(context.liveness.in(NodeState.LEFT)); // a node that left before it learned that it is a voter
+        gone.addAll(context.liveness().in(NodeState.LEFT)); // a node that left before it learned that it is a voter
         voterSelection
-                .select(gone, context.tuning.votersMax(), context.tuning.raft().promoteWithin())
+                .select(
+                        gone,
+                        context.tuning().votersMax(),
+                        context.tuning().raft().promoteWithin())
                 .ifPresent(this::changeVoters);
     }
 
     private void changeVoters(Set<NodeId> wanted) {
-        voterChangesPausedUntilNanos = context.now.nanos() + VOTER_CHANGE_PAUSE_NANOS;
+        assert wanted.size() % 2 == 1 || wanted.size() == 2 : "an even number of voters";
+        voterChangesPausedUntilNanos = context.nanos() + VOTER_CHANGE_PAUSE_NANOS;
         if (!wanted.contains(context.self())) {
-            Set<NodeId> successors = new HashSet<>(context.raft.membership().voters());
+            Set<NodeId> successors = new HashSet<>(context.raft().membership().voters());
             successors.retainAll(wanted);
             Optional<NodeId> successor = mostCaughtUp(successors);
             if (successor.isPresent()) {
-                context.raft(new RaftInput.Transfer(successor.get()));
+                context.outbox().toRaft(new RaftInput.Transfer(successor.get()));
                 return;
             }
         }
         isVoterChangePending = true;
         voterChangeToken--;
         replicateTime();
-        context.raft(new RaftInput.ChangeVoters(voterChangeToken, wanted));
+        context.outbox().toRaft(new RaftInput.ChangeVoters(voterChangeToken, wanted));
     }
 
     /** Adds a command without effect, because entries that change the voters contain no time: their events use the time of the preceding command. */
@@ -303,12 +299,12 @@ final class LeaderDuties {
 
     private Optional<NodeId> mostCaughtUp(Set<NodeId> successors) {
         return successors.stream()
-                .filter(context.liveness::isOnline)
+                .filter(context.liveness()::isOnline)
                 .max((a, b) -> Long.compare(matched(a), matched(b)));
     }
 
     private long matched(NodeId id) {
-        return context.raft.position(id).orElse(0);
+        return context.raft().position(id).orElse(0);
     }
 
     /**
@@ -317,22 +313,22 @@ final class LeaderDuties {
      */
     private void transferLeadership() {
         boolean stops = leaving.containsKey(context.self());
-        boolean settled = !isVoterChangePending && !context.raft.membership().isJoint();
-        if (!(stops || context.setup.self().witness()) || !settled || nextTransferNanos - context.now.nanos() > 0) {
+        boolean settled = !isVoterChangePending && !context.raft().membership().isJoint();
+        if (!(stops || context.setup().self().witness()) || !settled || nextTransferNanos - context.nanos() > 0) {
             return;
         }
-        Set<NodeId> successors = new HashSet<>(context.raft.membership().voters());
+        Set<NodeId> successors = new HashSet<>(context.raft().membership().voters());
         successors.removeIf(id -> id.equals(context.self())
                 || leaving.containsKey(id)
-                || context.raft.lastIndex() - matched(id)
-                        > context.tuning.raft().promoteWithin());
+                || context.raft().lastIndex() - matched(id)
+                        > context.tuning().raft().promoteWithin());
         Set<NodeId> full = new HashSet<>(successors);
         full.removeIf(id -> Roles.isWitness(context, id));
         mostCaughtUp(full)
                 .or(() -> stops ? mostCaughtUp(successors) : Optional.empty())
                 .ifPresent(successor -> {
-                    nextTransferNanos = context.now.nanos() + TRANSFER_INTERVAL_NANOS;
-                    context.raft(new RaftInput.Transfer(successor));
+                    nextTransferNanos = context.nanos() + TRANSFER_INTERVAL_NANOS;
+                    context.outbox().toRaft(new RaftInput.Transfer(successor));
                 });
     }
 
@@ -346,17 +342,16 @@ final class LeaderDuties {
     void voterChangeDropped(RaftEffect.Dropped dropped) {
         if (dropped.token() == voterChangeToken) {
             isVoterChangePending = false;
-            voterChangesPausedUntilNanos = context.now.nanos() + VOTER_CHANGE_RETRY_NANOS;
+            voterChangesPausedUntilNanos = context.nanos() + VOTER_CHANGE_RETRY_NANOS;
         }
     }
 
     private CommandId submit(Command command) {
-        CommandId id = newCommandId();
-        submissions.submitAsLeader(new Envelope(id, context.now.wallMillis(), AUTHOR, command), TIMEOUT_NANOS);
-        return id;
+        return submissions.submitAsLeader(AUTHOR, command);
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deferrableDeadlineNanos() {
         return nextNanos;
     }
 }

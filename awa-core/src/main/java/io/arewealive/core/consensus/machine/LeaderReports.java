@@ -47,12 +47,12 @@ final class LeaderReports {
         this.context = context;
         this.statusPolling = statusPolling;
         this.factsDirectory = factsDirectory;
-        this.nextNanos = context.now.nanos();
+        this.nextNanos = context.nanos();
     }
 
     /** Compares this node's observations with the log. */
     void update() {
-        List<Observation> differing = context.liveness.monitoredPeers().stream()
+        List<Observation> differing = context.liveness().monitoredPeers().stream()
                 .filter(context::differsFromLog)
                 .map(peer -> new Observation(peer.id(), peer.state(), peer.reason()))
                 .toList();
@@ -61,7 +61,7 @@ final class LeaderReports {
         observations = differing;
         if (needsReport) {
             hasNews = true;
-            nextNanos = context.now.nanos();
+            nextNanos = context.nanos();
         }
     }
 
@@ -76,9 +76,11 @@ final class LeaderReports {
     }
 
     void tick() {
-        boolean leaderLacksObservations =
-                !observations.isEmpty() && (mayBeMissed || !receiver.equals(context.raft.leader()));
-        if (context.now.nanos() - nextNanos >= 0 || leaderLacksObservations || reportedDisk != context.disk) {
+        boolean leaderLacksObservations = !observations.isEmpty()
+                && (mayBeMissed || !receiver.equals(context.raft().leader()));
+        if (context.nanos() - nextNanos >= 0
+                || leaderLacksObservations
+                || reportedDisk != context.member().disk()) {
             takeReport().ifPresent(this::send);
         }
     }
@@ -97,7 +99,10 @@ final class LeaderReports {
 
     /** Silence may be a partition. A node that starts, stops or crashes affects only the paths that lead through it. */
     private boolean mayAffectTree(Observation observation) {
-        return context.liveness.peer(observation.node()).filter(Peer::isSilent).isPresent()
+        return context.liveness()
+                        .peer(observation.node())
+                        .filter(Peer::isSilent)
+                        .isPresent()
                 || routing.mayLeadThrough(observation.node());
     }
 
@@ -108,19 +113,23 @@ final class LeaderReports {
 
     /** Returns the current report and schedules the next one; empty unless another node is the leader. */
     private Optional<Report> takeReport() {
-        receiver = context.raft.leader();
+        receiver = context.raft().leader();
         mayBeMissed = false;
-        if (!context.caughtUp || context.leaving || context.isLeader() || receiver.isEmpty()) {
+        if (!context.member().isCaughtUp()
+                || context.member().isLeaving()
+                || context.isLeader()
+                || receiver.isEmpty()) {
             return Optional.empty();
         }
-        reportedDisk = context.disk;
-        nextNanos = context.now.nanos() + (observations.isEmpty() ? factsIntervalNanos() : REPEAT_NANOS);
+        reportedDisk = context.member().disk();
+        nextNanos = context.nanos() + (observations.isEmpty() ? factsIntervalNanos() : REPEAT_NANOS);
         return Optional.of(new Report(observations, factsDirectory.cursor(), statusPolling.ownFacts()));
     }
 
     /** The interval depends on the id, so that nodes that have started together do not keep reporting together. */
     private long factsIntervalNanos() {
         long offset = Math.floorMod(RendezvousHash.of(context.self(), context.self()), INTERVAL_PER_NODE_NANOS);
-        return Math.max(MIN_FACTS_INTERVAL_NANOS, context.liveness.nodes().size() * (INTERVAL_PER_NODE_NANOS + offset));
+        return Math.max(
+                MIN_FACTS_INTERVAL_NANOS, context.liveness().nodes().size() * (INTERVAL_PER_NODE_NANOS + offset));
     }
 }

@@ -28,32 +28,33 @@ final class LeaderSilences {
 
     /** Returns the report that precedes a vote of this node. */
     static LeaseMessage.LeaderSilence report(MachineContext context, long term) {
-        return new LeaseMessage.LeaderSilence(term, context.now.nanos() - context.raft.lastReplicationNanos());
+        return new LeaseMessage.LeaderSilence(
+                term, context.nanos() - context.raft().lastReplicationNanos());
     }
 
     void reported(NodeId voter, LeaseMessage.LeaderSilence silence) {
         if (!areOf(silence.term())) {
-            epoch = context.epoch;
+            epoch = context.epoch();
             term = silence.term();
             heardNanos.clear();
         }
-        if (context.raft.membership().isVoter(voter)) {
-            heardNanos.put(voter, context.now.nanos() - Math.max(0, silence.nanos()));
+        if (context.raft().membership().isVoter(voter)) {
+            heardNanos.put(voter, context.nanos() - Math.max(0, silence.nanos()));
         }
     }
 
     /** Returns whether the reports belong to this term. Each epoch counts its terms separately. */
     private boolean areOf(long current) {
-        return term == current && epoch.equals(context.epoch);
+        return term == current && epoch.equals(context.epoch());
     }
 
     /** Returns the time after which no earlier leader has received a keep-alive that it confirmed; now if too few voters have reported. */
     long lastKeepAliveNanos() {
-        long now = context.now.nanos();
-        long own = now - context.raft.lastReplicationNanos();
-        Map<NodeId, Long> heard = areOf(context.raft.term()) ? heardNanos : Map.of();
-        long ofQuorum = context.raft.reachedByQuorum(
-                voter -> voter.equals(context.self()) ? own : now - heard.getOrDefault(voter, now));
+        long now = context.nanos();
+        long own = now - context.raft().lastReplicationNanos();
+        Map<NodeId, Long> heard = areOf(context.raft().term()) ? heardNanos : Map.of();
+        long ofQuorum = context.raft()
+                .reachedByQuorum(voter -> voter.equals(context.self()) ? own : now - heard.getOrDefault(voter, now));
         return now - Math.max(0, Math.min(own, ofQuorum));
     }
 }

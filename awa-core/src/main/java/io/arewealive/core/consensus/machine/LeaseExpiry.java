@@ -3,7 +3,6 @@ package io.arewealive.core.consensus.machine;
 import io.arewealive.core.consensus.keyvalue.KvState.Term;
 import io.arewealive.core.consensus.state.ClusterState.Applied;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.step.LeaseMessage;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
@@ -29,10 +28,10 @@ import java.util.TreeSet;
  *
  * <p>Called from the node's loop only.
  */
-final class LeaseExpiry {
+final class LeaseExpiry implements MachinePart {
 
     private static final int DRIFT_DIVISOR = 100;
-    private static final long COMMAND_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
+
     private static final int MAX_PER_STEP = 500;
     private static final int MAX_ENDED = 100;
 
@@ -51,7 +50,6 @@ final class LeaseExpiry {
 
     private final MachineContext context;
     private final CommandSubmissions submissions;
-    private final LeaderDuties duties;
     private final LeaderSilences silences;
     private final LockExpiry locks;
     private final Map<Long, Due> byLease = new HashMap<>();
@@ -61,10 +59,9 @@ final class LeaseExpiry {
     /** When a leader last had a quorum, as far as this node knows. */
     private OptionalLong lastQuorumNanos = OptionalLong.empty();
 
-    LeaseExpiry(MachineContext context, CommandSubmissions submissions, LeaderDuties duties) {
+    LeaseExpiry(MachineContext context, CommandSubmissions submissions) {
         this.context = context;
         this.submissions = submissions;
-        this.duties = duties;
         this.silences = new LeaderSilences(context);
         this.locks = new LockExpiry(context, this::submit);
     }
@@ -73,7 +70,7 @@ final class LeaseExpiry {
     void applied(Applied applied) {
         applied.leases().forEach(this::startTimer);
         applied.leases().forEach(locks::applied);
-        if (byLease.size() > 2 * context.state.kv().totals().leases() + MAX_ENDED) {
+        if (byLease.size() > 2 * context.state().kv().totals().leases() + MAX_ENDED) {
             forgetEnded();
         }
     }
@@ -81,17 +78,17 @@ final class LeaseExpiry {
     /** The end of a lease is not reported here, and only on the leader does its timer run out. */
     private void forgetEnded() {
         List.copyOf(byLease.keySet()).stream()
-                .filter(lease -> context.state.kv().term(lease).isEmpty())
+                .filter(lease -> context.state().kv().term(lease).isEmpty())
                 .forEach(this::cancel);
         locks.forgetEnded();
     }
 
     private void startTimer(Long lease) {
-        context.state.kv().term(lease).ifPresentOrElse(this::startTimer, () -> cancel(lease));
+        context.state().kv().term(lease).ifPresentOrElse(this::startTimer, () -> cancel(lease));
     }
 
     private void startTimer(Term term) {
-        long now = context.now.nanos();
+        long now = context.nanos();
         schedule(new Due(now + durationNanos(term), term.lease(), term.renewals(), now, false));
     }
 
@@ -108,15 +105,15 @@ final class LeaseExpiry {
         List<Due> restarted = new ArrayList<>();
         for (long lease : leases) {
             Due due = byLease.get(lease);
-            Optional<Term> term = context.state.kv().term(lease);
+            Optional<Term> term = context.state().kv().term(lease);
             if (!isLeader
                     || due == null
                     || due.isExpiring()
                     || term.isEmpty()
-                    || !context.state.kv().holdsLeadership(lease)) {
+                    || !context.state().kv().holdsLeadership(lease)) {
                 return false;
             }
-            restarted.add(due.notBefore(context.now.nanos() + durationNanos(term.get())));
+            restarted.add(due.notBefore(context.nanos() + durationNanos(term.get())));
         }
         restarted.forEach(this::schedule);
         return true;
@@ -144,8 +141,8 @@ final class LeaseExpiry {
     void tick() {
         if (!context.isLeader()) {
             isLeader = false;
-            if (context.raft.quorum()) {
-                lastQuorumNanos = OptionalLong.of(context.now.nanos());
+            if (context.raft().quorum()) {
+                lastQuorumNanos = OptionalLong.of(context.nanos());
             }
             return;
         }
@@ -154,8 +151,9 @@ final class LeaseExpiry {
             becomeLeader();
             locks.becomeLeader();
         }
+        assert byLease.size() == byTime.size() : "a lease without its timer";
         locks.tick();
-        long now = context.now.nanos();
+        long now = context.nanos();
         for (int i = 0; i < MAX_PER_STEP && !byTime.isEmpty() && byTime.first().atNanos() - now <= 0; i++) {
             expire(byTime.first());
         }
@@ -167,10 +165,11 @@ final class LeaseExpiry {
         byLease.clear();
         byTime.clear();
         long lastKeepAlive = silences.lastKeepAliveNanos();
-        for (Term term : context.state.kv().terms()) {
+        for (Term term : context.state().kv().terms()) {
             Due due = before.get(term.lease());
             if (due != null && due.renewals() == term.renewals()) {
-                schedule(context.state.kv().holdsLeadership(term.lease()) ? keptAlive(due, term, lastKeepAlive) : due);
+                schedule(
+                        context.state().kv().holdsLeadership(term.lease()) ? keptAlive(due, term, lastKeepAlive) : due);
             } else {
                 startTimer(term);
             }
@@ -185,19 +184,19 @@ final class LeaseExpiry {
 
     /** Returns whether leases could be renewed all the time, except for no longer than an election takes. */
     private boolean wasRenewalPossible() {
-        long maxGap = context.tuning.raft().electionMax().toNanos();
-        return lastQuorumNanos.isPresent() && context.now.nanos() - lastQuorumNanos.getAsLong() <= maxGap;
+        long maxGap = context.tuning().raft().electionMax().toNanos();
+        return lastQuorumNanos.isPresent() && context.nanos() - lastQuorumNanos.getAsLong() <= maxGap;
     }
 
     private void expire(Due due) {
         cancel(due.lease());
-        Optional<Term> term = context.state.kv().term(due.lease());
+        Optional<Term> term = context.state().kv().term(due.lease());
         if (term.isEmpty() || term.get().renewals() != due.renewals()) {
             return;
         }
         submit(new Command.ExpireLease(due.lease(), due.renewals()));
         schedule(new Due(
-                context.now.nanos() + 2 * COMMAND_TIMEOUT_NANOS,
+                context.nanos() + 2 * CommandSubmissions.OWN_TIMEOUT_NANOS,
                 due.lease(),
                 due.renewals(),
                 due.appliedNanos(),
@@ -205,11 +204,11 @@ final class LeaseExpiry {
     }
 
     private void submit(Command command) {
-        submissions.submitAsLeader(
-                new Envelope(duties.newCommandId(), context.now.wallMillis(), "", command), COMMAND_TIMEOUT_NANOS);
+        submissions.submitAsLeader("", command);
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         return !isLeader || byTime.isEmpty()
                 ? Long.MAX_VALUE
                 : Math.min(byTime.first().atNanos(), locks.deadlineNanos());

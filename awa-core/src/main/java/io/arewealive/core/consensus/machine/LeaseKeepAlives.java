@@ -26,7 +26,7 @@ import java.util.Optional;
  * no keep-alive was confirmed after its voters last heard from a leader ({@link LeaderSilences}). Whenever a keep-alive is not possible, is refused
  * or remains unanswered, the renewal is written to the log instead. Called from the node's loop only.
  */
-final class LeaseKeepAlives {
+final class LeaseKeepAlives implements MachinePart {
 
     /** For how long after a renewal in the log its lease may be kept alive. A new leader extends no lease by more than this. */
     static final long MAX_UNLOGGED_NANOS = Duration.ofSeconds(10).toNanos();
@@ -66,8 +66,8 @@ final class LeaseKeepAlives {
         this.context = context;
         this.submissions = submissions;
         this.expiry = expiry;
-        this.busyNanos = context.now.nanos();
-        this.lastNumber = context.setup.incarnation() << Integer.SIZE; // replies to earlier starts may still arrive
+        this.busyNanos = context.nanos();
+        this.lastNumber = context.setup().incarnation() << Integer.SIZE; // replies to earlier starts may still arrive
     }
 
     /** Returns whether a command is a renewal by this node's own leader election. */
@@ -77,7 +77,7 @@ final class LeaseKeepAlives {
 
     /** Renews leases for a caller on this node, with or without the log. */
     void renew(Input.Submit request) {
-        var renewal = new Renewal(request, context.now.nanos());
+        var renewal = new Renewal(request, context.nanos());
         Optional<NodeId> leader = context.leader().filter(node -> mayBypassLog(request));
         if (leader.isEmpty()) {
             writeToLog(renewal);
@@ -91,9 +91,9 @@ final class LeaseKeepAlives {
 
     private boolean mayBypassLog(Input.Submit request) {
         return context.isSynced()
-                && context.permission == RaftPermission.ALL
+                && context.discovery().permission() == RaftPermission.ALL
                 && pending.size() < MAX_PENDING
-                && context.now.nanos() - busyNanos >= request.timeoutNanos()
+                && context.nanos() - busyNanos >= request.timeoutNanos()
                 && request.timeoutNanos() >= MIN_TIMEOUT_HEARTBEATS * heartbeatNanos()
                 && request.command().renewedLeases().stream().allMatch(this::wasLoggedRecently)
                 && isSupported();
@@ -101,18 +101,18 @@ final class LeaseKeepAlives {
 
     private boolean wasLoggedRecently(Long lease) {
         Long logged = loggedNanos.get(lease);
-        return logged != null && context.now.nanos() - logged < MAX_UNLOGGED_NANOS;
+        return logged != null && context.nanos() - logged < MAX_UNLOGGED_NANOS;
     }
 
     /** Any node may become the leader, and must know then that the log does not contain all renewals. */
     private boolean isSupported() {
-        return context.incompatibility(Protocol.KEEP_ALIVES).isEmpty();
+        return context.versions().incompatibility(Protocol.KEEP_ALIVES).isEmpty();
     }
 
     private void writeToLog(Renewal renewal) {
         Input.Submit request = renewal.request();
-        long left = request.timeoutNanos() - (context.now.nanos() - renewal.sinceNanos());
-        submittedNanos.putIfAbsent(request.commandId(), context.now.nanos());
+        long left = request.timeoutNanos() - (context.nanos() - renewal.sinceNanos());
+        submittedNanos.putIfAbsent(request.commandId(), context.nanos());
         submissions.submit(new Input.Submit(
                 request.token(), request.commandId(), request.author(), request.command(), Math.max(0, left)));
     }
@@ -120,12 +120,12 @@ final class LeaseKeepAlives {
     /** An entry was applied on this node. */
     void applied(Applied applied) {
         if (!applied.affectsOnlyLeases()) {
-            busyNanos = context.now.nanos();
+            busyNanos = context.nanos();
         }
         applied.outcome()
                 .map(outcome -> submittedNanos.remove(outcome.commandId()))
                 .ifPresent(nanos -> applied.leases().stream()
-                        .filter(context.state.kv()::holdsLeadership)
+                        .filter(context.state().kv()::holdsLeadership)
                         .forEach(lease -> loggedNanos.put(lease, nanos)));
     }
 
@@ -144,10 +144,10 @@ final class LeaseKeepAlives {
 
     /** An entry that is not applied yet may end one of the leases. A log that has such entries is being written anyway. */
     private void requested(Requester requester, List<Long> leases) {
-        boolean isLogIdle = context.raft.applied() == context.raft.lastIndex();
+        boolean isLogIdle = context.raft().applied() == context.raft().lastIndex();
         if (context.isLeader() && isLogIdle && isSupported() && expiry.restart(leases)) {
             unconfirmed.put(++lastToken, requester);
-            context.raft(new RaftInput.Read(lastToken, false));
+            context.outbox().toRaft(new RaftInput.Read(lastToken, false));
         } else {
             reply(requester, false);
         }
@@ -157,7 +157,9 @@ final class LeaseKeepAlives {
     boolean readEnded(long token, boolean isConfirmed) {
         Requester requester = unconfirmed.remove(token);
         if (requester != null) {
-            reply(requester, isConfirmed && !context.raft.isAlone()); // the other node of the pair would not know of it
+            reply(
+                    requester,
+                    isConfirmed && !context.raft().isAlone()); // the other node of the pair would not know of it
         }
         return requester != null;
     }
@@ -178,7 +180,7 @@ final class LeaseKeepAlives {
         Renewal renewal = pending.remove(reply.number());
         if (renewal != null && reply.confirmed()) {
             var done = new CommandResult(
-                    CommandResult.Code.DONE, context.state.kv().totals().revision(), 0, "");
+                    CommandResult.Code.DONE, context.state().kv().totals().revision(), 0, "");
             context.emit(new Effect.CommandDone(
                     renewal.request().token(), done.outcome(renewal.request().commandId(), false)));
         } else if (renewal != null) {
@@ -187,7 +189,7 @@ final class LeaseKeepAlives {
     }
 
     private void failed(Renewal renewal) {
-        busyNanos = context.now.nanos();
+        busyNanos = context.nanos();
         writeToLog(renewal);
     }
 
@@ -197,8 +199,8 @@ final class LeaseKeepAlives {
         pending.clear();
     }
 
-    /** A new epoch has begun, with a log of its own. */
-    void resetForEpoch() {
+    @Override
+    public void resetForEpoch() {
         submittedNanos.clear();
         loggedNanos.clear();
         unconfirmed.clear();
@@ -207,18 +209,19 @@ final class LeaseKeepAlives {
 
     /** Writes the renewals to the log whose keep-alives have not been answered in time. */
     void tick() {
-        while (!pending.isEmpty() && deadlineNanos() - context.now.nanos() <= 0) {
+        while (!pending.isEmpty() && deadlineNanos() - context.nanos() <= 0) {
             failed(pending.remove(pending.keySet().iterator().next()));
         }
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         return pending.isEmpty()
                 ? Long.MAX_VALUE
                 : pending.values().iterator().next().sinceNanos() + REPLY_TIMEOUT_HEARTBEATS * heartbeatNanos();
     }
 
     private long heartbeatNanos() {
-        return context.tuning.raft().heartbeat().toNanos();
+        return context.tuning().raft().heartbeat().toNanos();
     }
 }

@@ -27,7 +27,7 @@ import java.util.OptionalLong;
  * copy. All reads that arrive in one step share one request. Without a quorum, reads fail at the latest when their timeout expires. Called from
  * the node's loop only.
  */
-final class LinearReads {
+final class LinearReads implements MachinePart {
 
     /** The maximum number of pending reads on this node, and of requests from other nodes. */
     static final int MAX_PENDING = 50_000;
@@ -62,7 +62,7 @@ final class LinearReads {
         this.context = context;
         this.quorum = quorum;
         // Replies to earlier starts may still arrive.
-        this.lastToken = FIRST_TOKEN + (Incarnation.count(context.setup.incarnation()) % (1 << 20) << 40);
+        this.lastToken = FIRST_TOKEN + (Incarnation.count(context.setup().incarnation()) % (1 << 20) << 40);
     }
 
     /** Starts a read for a caller on this node. */
@@ -75,10 +75,10 @@ final class LinearReads {
             return;
         }
         size++;
-        long deadline = context.now.nanos() + timeoutNanos;
+        long deadline = context.nanos() + timeoutNanos;
         earliestDeadlineNanos = Math.min(earliestDeadlineNanos, deadline);
-        waiting.add(new PendingRead(token, question, context.now.nanos(), deadline));
-        retryAtNanos = context.now.nanos();
+        waiting.add(new PendingRead(token, question, context.nanos(), deadline));
+        retryAtNanos = context.nanos();
     }
 
     boolean hasPending() {
@@ -93,7 +93,7 @@ final class LinearReads {
         }
         long token = ++lastToken;
         remoteReads.put(token, new RemoteRead(from, question));
-        context.raft(new RaftInput.Read(token));
+        context.outbox().toRaft(new RaftInput.Read(token));
     }
 
     /** Handles the leader's reply. */
@@ -137,7 +137,7 @@ final class LinearReads {
 
     private void retryLater(RequestedBatch batch, long afterNanos) {
         waiting.addAll(batch.reads());
-        retryAtNanos = Math.min(retryAtNanos, context.now.nanos() + afterNanos);
+        retryAtNanos = Math.min(retryAtNanos, context.nanos() + afterNanos);
     }
 
     /** Repeats pending requests after a change of the role or the leader, because the previous leader may not reply. */
@@ -146,8 +146,8 @@ final class LinearReads {
         asked.clear();
     }
 
-    /** A new epoch has begun. */
-    void resetForEpoch() {
+    @Override
+    public void resetForEpoch() {
         leaderChanged();
         remoteReads.clear();
         ready.forEach(batch -> waiting.addAll(batch.reads()));
@@ -159,7 +159,7 @@ final class LinearReads {
         if (size == 0 && asked.isEmpty()) {
             return;
         }
-        long now = context.now.nanos();
+        long now = context.nanos();
         List<Long> timedOut = asked.entrySet().stream()
                 .filter(each -> now - each.getValue().sentNanos() > REPLY_TIMEOUT_NANOS)
                 .map(Map.Entry::getKey)
@@ -178,7 +178,7 @@ final class LinearReads {
         Optional<NodeId> leader = context.leader();
         if (context.isLeader()) {
             long token = ++lastToken;
-            context.raft(new RaftInput.Read(token));
+            context.outbox().toRaft(new RaftInput.Read(token));
             asked.put(token, new RequestedBatch(waiting, now));
             waiting = new ArrayList<>();
         } else if (leader.isPresent() && !leader.get().equals(context.self())) {
@@ -226,7 +226,7 @@ final class LinearReads {
     void finish() {
         for (Iterator<ReadyBatch> each = ready.iterator(); each.hasNext(); ) {
             ReadyBatch batch = each.next();
-            if (batch.index() <= context.raft.applied()) {
+            if (batch.index() <= context.raft().applied()) {
                 each.remove();
                 size -= batch.reads().size();
                 batch.reads().forEach(this::answer);
@@ -235,7 +235,7 @@ final class LinearReads {
     }
 
     private void answer(PendingRead read) {
-        KvState kv = context.state.kv();
+        KvState kv = context.state().kv();
         long revision = kv.totals().revision();
         Optional<Duration> age = Optional.of(Duration.ZERO);
         if (read.question() instanceof Input.ReadKey key) {
@@ -259,17 +259,18 @@ final class LinearReads {
 
     private CapturedState captured() {
         return new CapturedState(
-                context.state.clusterId(),
-                context.raft.applied(),
-                context.raft.term(),
-                context.now.wallMillis(),
-                context.state.table().version(),
-                context.state.kv().totals().revision(),
-                context.state.capture());
+                context.state().clusterId(),
+                context.raft().applied(),
+                context.raft().term(),
+                context.wallMillis(),
+                context.state().table().version(),
+                context.state().kv().totals().revision(),
+                context.state().capture());
     }
 
     /** Returns when {@link #tick} has work to do next. */
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         if (size == 0) {
             return Long.MAX_VALUE;
         }

@@ -27,7 +27,7 @@ final class LocalEvents {
     }
 
     void add(EventType type, Severity severity, String subject, String message, Map<String, String> details) {
-        Event event = log.add(context.now.wallMillis(), type, severity, subject, message, details);
+        Event event = log.add(context.wallMillis(), type, severity, subject, message, details);
         context.emit(new Effect.PublishEvent(event));
     }
 

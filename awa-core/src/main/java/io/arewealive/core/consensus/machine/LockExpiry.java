@@ -60,20 +60,24 @@ final class LockExpiry {
     /** A lease has been granted or renewed. */
     void applied(long lease) {
         forgetEarlierEpoch();
-        context.state
+        context.state()
                 .kv()
                 .term(lease)
                 .filter(this::isLock)
-                .ifPresent(term -> follow(new KnownLock(term, context.now, !context.caughtUp)));
+                .ifPresent(term -> follow(new KnownLock(
+                        term, context.clock().now(), !context.member().isCaughtUp())));
     }
 
     /** Checks all locks, including those from a snapshot. */
     void becomeLeader() {
         forgetEarlierEpoch();
         checks.clear();
-        context.state.kv().terms().stream().filter(this::isLock).forEach(term -> {
+        context.state().kv().terms().stream().filter(this::isLock).forEach(term -> {
             KnownLock known = locks.get(term.lease());
-            follow(known != null && known.term().equals(term) ? known : new KnownLock(term, context.now, true));
+            follow(
+                    known != null && known.term().equals(term)
+                            ? known
+                            : new KnownLock(term, context.clock().now(), true));
         });
     }
 
@@ -83,39 +87,39 @@ final class LockExpiry {
     }
 
     private void forgetEarlierEpoch() {
-        if (!epoch.equals(context.epoch)) {
-            epoch = context.epoch;
+        if (!epoch.equals(context.epoch())) {
+            epoch = context.epoch();
             locks.clear();
             checks.clear();
         }
     }
 
     private boolean isLock(Term term) {
-        return context.state.kv().findLock(term.lease()).isPresent();
+        return context.state().kv().findLock(term.lease()).isPresent();
     }
 
     private boolean isCurrent(KnownLock lock) {
-        return context.state.kv().term(lock.term().lease()).equals(Optional.of(lock.term()));
+        return context.state().kv().term(lock.term().lease()).equals(Optional.of(lock.term()));
     }
 
     private void follow(KnownLock lock) {
         locks.put(lock.term().lease(), lock);
         if (context.isLeader()) {
-            checks.add(new Check(context.now.nanos(), lock));
+            checks.add(new Check(context.nanos(), lock));
         }
     }
 
     /** Called on the leader only. */
     void tick() {
-        for (int i = 0; i < MAX_PER_STEP && deadlineNanos() <= context.now.nanos(); i++) {
+        for (int i = 0; i < MAX_PER_STEP && deadlineNanos() <= context.nanos(); i++) {
             KnownLock lock = checks.remove().lock();
-            Optional<String> name = context.state.kv().findLock(lock.term().lease());
+            Optional<String> name = context.state().kv().findLock(lock.term().lease());
             if (name.isPresent() && isCurrent(lock)) {
                 long waitMillis = ClockRange.of(context)
-                        .filter(clocks -> context.caughtUp)
+                        .filter(clocks -> context.member().isCaughtUp())
                         .map(clocks -> check(lock, KvKeys.OWN + KvState.LOCK_ENDS + name.get(), clocks))
                         .orElse(CLOCK_POLL_MILLIS);
-                checks.add(new Check(context.now.nanos() + waitMillis * 1_000_000, lock));
+                checks.add(new Check(context.nanos() + waitMillis * 1_000_000, lock));
             } else {
                 locks.remove(lock.term().lease(), lock);
             }
@@ -125,9 +129,10 @@ final class LockExpiry {
     /** Stores the end of the lock, or expires it. Returns the milliseconds until the next check. */
     private long check(KnownLock lock, String key, ClockRange clocks) {
         Term term = lock.term();
-        long knownMillis = (context.now.nanos() - lock.learned().nanos()) / 1_000_000;
+        long knownMillis = (context.nanos() - lock.learned().nanos()) / 1_000_000;
         Optional<Long> stored = findEnd(key, term);
-        if (stored.isEmpty() && context.incompatibility(Protocol.LOCK_ENDS).isPresent()) {
+        if (stored.isEmpty()
+                && context.versions().incompatibility(Protocol.LOCK_ENDS).isPresent()) {
             return MAX_WAIT_MILLIS;
         }
         if (stored.isEmpty()) {
@@ -146,7 +151,7 @@ final class LockExpiry {
     }
 
     private Optional<Long> findEnd(String key, Term term) {
-        return context.state
+        return context.state()
                 .kv()
                 .find(key)
                 .filter(entry -> entry.lease() == term.lease())

@@ -23,27 +23,28 @@ final class LogNotices {
     LogNotices(MachineContext context, Quorum quorum) {
         this.context = context;
         this.quorum = quorum;
-        this.lastQuorumNanos = context.now.nanos();
+        this.lastQuorumNanos = context.nanos();
     }
 
     /** Reports a change of the leader once the name of the new one is known. */
     void watchLeader() {
-        Optional<NodeId> leader = context.raft.leader();
+        Optional<NodeId> leader = context.raft().leader();
         boolean isUnnamed = leader.filter(id -> !id.equals(context.self())
-                        && context.state.table().find(id).isEmpty())
+                        && context.state().table().find(id).isEmpty())
                 .isPresent();
         if (leader.equals(reportedLeader) || isUnnamed) {
             return;
         }
         reportedLeader = leader;
-        String term = Long.toString(context.raft.term());
-        context.localEvents.add(
-                EventType.LEADER,
-                Severity.INFO,
-                "cluster",
-                leader.map(id -> context.nameOf(id) + " is the Raft leader in term " + term)
-                        .orElse("no Raft leader is known in term " + term),
-                Map.of("leader", leader.map(context::nameOf).orElse(""), "term", term));
+        String term = Long.toString(context.raft().term());
+        context.localEvents()
+                .add(
+                        EventType.LEADER,
+                        Severity.INFO,
+                        "cluster",
+                        leader.map(id -> context.nameOf(id) + " is the Raft leader in term " + term)
+                                .orElse("no Raft leader is known in term " + term),
+                        Map.of("leader", leader.map(context::nameOf).orElse(""), "term", term));
     }
 
     /**
@@ -52,28 +53,28 @@ final class LogNotices {
      */
     void watchQuorum() {
         if (quorum.isPresent()) {
-            lastQuorumNanos = context.now.nanos();
-            delayAtQuorumNanos = context.totalDelayNanos();
+            lastQuorumNanos = context.nanos();
+            delayAtQuorumNanos = context.clock().totalDelayNanos();
             isAlertPending = false;
             if (!isQuorumReported) {
                 reportQuorum(true, Severity.INFO);
             }
             return;
         }
-        long ownPause = context.totalDelayNanos() - delayAtQuorumNanos;
-        long missed = context.now.nanos() - lastQuorumNanos - ownPause;
+        long ownPause = context.clock().totalDelayNanos() - delayAtQuorumNanos;
+        long missed = context.nanos() - lastQuorumNanos - ownPause;
         if (isQuorumReported && (missed > QUORUM_HOLD_NANOS || !quorum.isReachable())) {
             reportQuorum(false, Severity.INFO);
             isAlertPending = true;
         }
-        boolean quiet = context.state
+        boolean quiet = context.state()
                 .failureDecisions()
                 .maintenances()
-                .ofCluster(context.now.wallMillis())
+                .ofCluster(context.wallMillis())
                 .isPresent();
         if (isAlertPending
                 && !quiet
-                && missed >= context.state.replicatedSettings().notifyHold().toNanos()) {
+                && missed >= context.state().replicatedSettings().notifyHold().toNanos()) {
             reportQuorum(false, Severity.CRITICAL);
             isAlertPending = false;
         }
@@ -81,12 +82,17 @@ final class LogNotices {
 
     private void reportQuorum(boolean hasQuorum, Severity severity) {
         isQuorumReported = hasQuorum;
-        context.localEvents.add(
-                EventType.QUORUM,
-                severity,
-                "cluster",
-                hasQuorum ? "there is a quorum" : quorum.explain(),
-                Map.of("quorum", Boolean.toString(hasQuorum), "term", Long.toString(context.raft.term())));
-        context.changedNow();
+        context.localEvents()
+                .add(
+                        EventType.QUORUM,
+                        severity,
+                        "cluster",
+                        hasQuorum ? "there is a quorum" : quorum.explain(),
+                        Map.of(
+                                "quorum",
+                                Boolean.toString(hasQuorum),
+                                "term",
+                                Long.toString(context.raft().term())));
+        context.changes().changedNow();
     }
 }

@@ -1,7 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
 import io.arewealive.core.consensus.liveness.Peer;
-import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.log.LogDisk;
 import io.arewealive.log.LogMember;
@@ -24,13 +23,13 @@ final class LogView {
     }
 
     NodeSnapshot.LogSummary summary(List<LogMember> members) {
-        var raft = context.raft;
+        var raft = context.raft();
         var status = new LogStatus(
                 context.nameOf(context.self()),
                 raft.leader().map(context::nameOf),
                 raft.quorum(),
                 raft.term(),
-                context.epoch.number(),
+                context.epoch().number(),
                 raft.commit(),
                 raft.applied(),
                 raft.firstIndex(),
@@ -39,15 +38,16 @@ final class LogView {
                 members,
                 LogDisk.UNKNOWN);
         return new NodeSnapshot.LogSummary(
-                status, context.tuning.votersMax(), context.tuning.raft().promoteWithin());
+                status, context.tuning().votersMax(), context.tuning().raft().promoteWithin());
     }
 
     LogMember member(Node node) {
         NodeId id = node.id();
         boolean self = id.equals(context.self());
-        Optional<Peer> peer = context.liveness.peer(id);
+        Optional<Peer> peer = context.liveness().peer(id);
         OptionalLong match = match(id);
-        long end = context.isLeader() ? context.raft.lastIndex() : context.raft.commit();
+        long end =
+                context.isLeader() ? context.raft().lastIndex() : context.raft().commit();
         return new LogMember(
                 id,
                 node.name(),
@@ -58,22 +58,23 @@ final class LogView {
                 match,
                 match.isPresent() ? OptionalLong.of(Math.max(0, end - match.getAsLong())) : OptionalLong.empty(),
                 self
-                        ? Optional.of(Instant.ofEpochMilli(context.now.wallMillis()))
+                        ? Optional.of(Instant.ofEpochMilli(context.wallMillis()))
                         : peer.filter(p -> p.lastHeartbeatMillis() > 0)
                                 .map(p -> Instant.ofEpochMilli(p.lastHeartbeatMillis())));
     }
 
     private OptionalLong match(NodeId id) {
-        OptionalLong counted = context.raft.position(id);
+        OptionalLong counted = context.raft().position(id);
         if (context.isLeader() && counted.orElse(0) > 0) {
             return counted;
         }
         if (id.equals(context.self())) {
-            return OptionalLong.of(context.raft.applied());
+            return OptionalLong.of(context.raft().applied());
         }
-        NodeFacts facts = context.facts.get(id);
-        return facts == null || !context.liveness.isMonitored(id)
-                ? OptionalLong.empty()
-                : OptionalLong.of(facts.applied());
+        return context.peers()
+                .factsOf(id)
+                .filter(facts -> context.liveness().isMonitored(id))
+                .map(facts -> OptionalLong.of(facts.applied()))
+                .orElseGet(OptionalLong::empty);
     }
 }

@@ -53,28 +53,30 @@ final class Neighbours {
 
     /** Returns the neighbours on the ring that are online. */
     List<NodeId> online() {
-        return ring.stream().filter(context.liveness::isOnline).toList();
+        return ring.stream().filter(context.liveness()::isOnline).toList();
     }
 
     /** Returns whether this node agrees with the log, and sends heartbeats only to nodes that it monitors. */
     boolean isAtRest() {
         return disputed.isEmpty()
                 && lostNanos.isEmpty()
-                && context.liveness.monitoredNodes().containsAll(context.selectedReceivers);
+                && context.liveness()
+                        .monitoredNodes()
+                        .containsAll(context.topology().selectedReceivers());
     }
 
     /** Records a ping. Returns whether its sender does not receive heartbeats yet. */
     boolean pinged(NodeId from) {
-        if (context.caughtUp && context.liveness.peer(from).isEmpty()) {
+        if (context.member().isCaughtUp() && context.liveness().peer(from).isEmpty()) {
             return false; // before, its row may just not have arrived
         }
         removeExpiredSubscriptions();
-        pingedNanos.put(from, context.now.nanos());
-        return !context.heartbeatReceivers().contains(from);
+        pingedNanos.put(from, context.nanos());
+        return !context.topology().heartbeatReceivers().contains(from);
     }
 
     private void removeExpiredSubscriptions() {
-        pingedNanos.values().removeIf(since -> context.now.nanos() - since > SUBSCRIPTION_NANOS);
+        pingedNanos.values().removeIf(since -> context.nanos() - since > SUBSCRIPTION_NANOS);
     }
 
     /** Records a state change that this node has observed itself. */
@@ -83,7 +85,7 @@ final class Neighbours {
         if (transition.to() == NodeState.ONLINE || transition.to() == NodeState.LEFT) {
             lostNanos.remove(transition.node());
         } else {
-            lostNanos.putIfAbsent(transition.node(), context.now.nanos());
+            lostNanos.putIfAbsent(transition.node(), context.nanos());
         }
     }
 
@@ -92,26 +94,26 @@ final class Neighbours {
      * connection to each, and the views may take many seconds to merge.
      */
     void rejoined() {
-        disputed.removeIf(node -> !context.liveness.isOnline(node));
+        disputed.removeIf(node -> !context.liveness().isOnline(node));
     }
 
     /** Returns whether this node relies on its own observation of a node. */
     boolean isMonitored(NodeId node) {
-        return context.liveness.isMonitored(node) || disputed.contains(node);
+        return context.liveness().isMonitored(node) || disputed.contains(node);
     }
 
     /** Determines whether the cluster is large. */
     void updateSize() {
-        boolean usesTable = context.isInTable() || context.isViewSuspended;
-        int running = usesTable ? 1 : context.view.size();
-        boolean needsAll = context.monitorsAllNodes;
-        for (Peer peer : context.liveness.peers()) {
-            if (peer.isExpected() || context.view.contains(peer.id()) || context.isPresumedRunning(peer)) {
+        boolean usesTable = context.isInTable() || context.topology().isViewSuspended();
+        int running = usesTable ? 1 : context.topology().view().size();
+        boolean needsAll = context.discovery().monitorsAllNodes();
+        for (Peer peer : context.liveness().peers()) {
+            if (peer.isExpected() || context.topology().view().contains(peer.id()) || context.isPresumedRunning(peer)) {
                 running += usesTable ? 1 : 0;
-                needsAll |= context.isKnownToLack(peer.id(), Protocol.NEIGHBOURS);
+                needsAll |= context.versions().isKnownToLack(peer.id(), Protocol.NEIGHBOURS);
             }
         }
-        context.isLargeCluster = running > context.tuning.sizes().fullMesh() && !needsAll;
+        context.topology().sizeDetermined(running > context.tuning().sizes().fullMesh() && !needsAll);
     }
 
     /**
@@ -120,55 +122,59 @@ final class Neighbours {
      * @param examined further nodes to monitor
      */
     void select(Set<NodeId> examined) {
-        long now = context.now.nanos();
-        long suspect = context.tuning.liveness().suspect().toNanos();
+        long now = context.nanos();
+        long suspect = context.tuning().liveness().suspect().toNanos();
         disputed.removeIf(node ->
-                context.liveness.peer(node).filter(context::differsFromLog).isEmpty());
+                context.liveness().peer(node).filter(context::differsFromLog).isEmpty());
         lostNanos.values().removeIf(since -> now - since > RECENT_LOSS_SUSPECTS * suspect);
         removeExpiredSubscriptions();
 
         // A new node passes through earlier tables, in which it has no neighbours.
         ring = context.isInTable()
-                ? Ring.neighbours(context.self(), context.liveness.nodes(), this::presence)
+                ? Ring.neighbours(context.self(), context.liveness().nodes(), this::presence)
                 : Set.of();
-        Set<NodeId> monitored = new TreeSet<>(context.isLargeCluster ? ring : context.liveness.nodes());
+        Set<NodeId> monitored = new TreeSet<>(
+                context.topology().isLargeCluster() ? ring : context.liveness().nodes());
         monitored.addAll(disputed);
         monitored.addAll(examined);
         monitored.addAll(fellowVoters());
         monitored.addAll(upstreamsInDoubt());
-        boolean isUrgent = !lostNanos.isEmpty() || !examined.isEmpty() || !context.isLargeCluster;
-        context.liveness
-                .monitorOnly(monitored, context.now, isUrgent ? 0 : GRACE_SUSPECTS * suspect)
+        boolean isUrgent = !lostNanos.isEmpty()
+                || !examined.isEmpty()
+                || !context.topology().isLargeCluster();
+        context.liveness()
+                .monitorOnly(monitored, context.clock().now(), isUrgent ? 0 : GRACE_SUSPECTS * suspect)
                 .forEach(statusPolling::ask);
 
-        monitored.removeIf(node -> !context.view.contains(node)
-                && context.liveness.peer(node).filter(Peer::isExpected).isEmpty());
+        monitored.removeIf(node -> !context.topology().view().contains(node)
+                && context.liveness().peer(node).filter(Peer::isExpected).isEmpty());
         monitored.stream()
-                .filter(node -> !context.liveness.isOnline(node) && !context.selectedReceivers.contains(node))
+                .filter(node -> !context.liveness().isOnline(node)
+                        && !context.topology().selectedReceivers().contains(node))
                 .forEach(statusPolling::ask);
         monitored.addAll(pingedNanos.keySet());
-        context.selectedReceivers = List.copyOf(monitored);
+        context.topology().neighboursSelected(monitored);
     }
 
     /** A neighbour that has fallen silent may indicate a partition. An idle pull would take seconds to find its source on the other side. */
     private List<NodeId> upstreamsInDoubt() {
         boolean hasSilentNeighbour = lostNanos.keySet().stream()
-                .flatMap(node -> context.liveness.peer(node).stream())
+                .flatMap(node -> context.liveness().peer(node).stream())
                 .anyMatch(Peer::isSilent);
-        return hasSilentNeighbour ? context.preferredUpstreams : List.of();
+        return hasSilentNeighbour ? context.topology().preferredUpstreams() : List.of();
     }
 
     private List<NodeId> fellowVoters() {
-        Membership membership = context.raft.membership();
+        Membership membership = context.raft().membership();
         return membership.isVoter(context.self())
                 ? Stream.concat(membership.voters().stream(), membership.outgoing().stream())
-                        .filter(context.liveness.nodes()::contains)
+                        .filter(context.liveness().nodes()::contains)
                         .toList()
                 : List.of();
     }
 
     private Ring.Presence presence(NodeId node) {
-        Peer peer = context.liveness.peer(node).orElseThrow();
+        Peer peer = context.liveness().peer(node).orElseThrow();
         if (peer.state() == NodeState.ONLINE) {
             return context.wasHeardRecently(peer) ? Ring.Presence.HEARD : Ring.Presence.PRESUMED;
         }

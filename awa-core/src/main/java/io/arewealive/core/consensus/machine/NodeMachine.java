@@ -22,6 +22,7 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,6 +67,7 @@ public final class NodeMachine {
     private final LogNotices logNotices;
     private final Epochs epochs;
 
+    private final List<MachinePart> parts = new ArrayList<>();
     private long reportedIndex;
 
     /**
@@ -78,35 +80,32 @@ public final class NodeMachine {
         this.random = random;
         this.raft = new RaftMachine(
                 setup.self().id(), setup.tuning().raft(), recovered, PullTree::isRoutine, random, now.nanos());
-        var state = new ClusterState(clusterId.orElse(NO_CLUSTER));
+        var state = new ClusterState(NO_CLUSTER);
         this.context = new MachineContext(
                 setup, state, raft.view(), new FailureDetector(setup.tuning().liveness()), now);
-        context.inCluster = clusterId.isPresent();
+        clusterId.ifPresent(context::enterCluster);
         var quorum = new Quorum(context);
-        this.submissions = new CommandSubmissions(context, quorum);
+        this.submissions = new CommandSubmissions(context, quorum, random);
         this.statusPolling = new StatusPolling(context);
         var refusals = new RefusedPeers();
         this.search = new ClusterSearch(context, refusals, this::discoveryProblem, random);
         this.staleVoters = new StaleVoters(context, statusPolling, recovered);
         var confirmation = new FailureConfirmation(context);
-        this.duties = new LeaderDuties(context, submissions, staleVoters, confirmation, random);
-        this.admission = new Admission(context, submissions, duties);
+        this.duties = new LeaderDuties(context, submissions, staleVoters, confirmation);
+        this.admission = new Admission(context, submissions);
         this.twoNodeQuorum = new TwoNodeQuorum(context, staleVoters);
         this.gracefulLeave = new GracefulLeave(context, duties, quorum);
         this.databaseUpdates = new DatabaseUpdates(context);
         this.epochs = new Epochs(context);
-        this.ownRowUpdates = new OwnRowUpdates(context, submissions, duties);
-        this.problems = new StatusProblems(
-                context, quorum, search.status(), refusals, databaseUpdates, epochs, ownRowUpdates, twoNodeQuorum);
-        this.statusBuilder = new StatusBuilder(context, quorum, problems);
-        this.publisher = new SnapshotPublisher(context, statusBuilder);
-        this.presence = new NodePresence(context, statusPolling, duties);
+        this.ownRowUpdates = new OwnRowUpdates(context, submissions);
+        this.presence = new NodePresence(context, statusPolling, duties::runSoon);
         this.routing = new TreeRouting(context);
-        this.largeCluster = new LargeClusterMonitoring(context, statusPolling, presence, duties, confirmation, routing);
-        this.alertTimers = new AlertTimers(context, submissions, duties, presence);
+        this.largeCluster =
+                new LargeClusterMonitoring(context, statusPolling, presence, duties::runSoon, confirmation, routing);
+        this.alertTimers = new AlertTimers(context, submissions, presence);
 
         this.linearReads = new LinearReads(context, quorum);
-        this.leaseExpiry = new LeaseExpiry(context, submissions, duties);
+        this.leaseExpiry = new LeaseExpiry(context, submissions);
         this.keepAlives = new LeaseKeepAlives(context, submissions, leaseExpiry);
         this.replication = new Replication(
                 context,
@@ -119,14 +118,30 @@ public final class NodeMachine {
                         keepAlives,
                         duties,
                         ownRowUpdates,
-                        problems,
                         databaseUpdates,
                         routing));
         this.discovery =
                 setup.arrival().discovery().map(given -> new DatabaseDiscovery(context, given, replication, random));
+        this.problems = new StatusProblems(
+                context,
+                quorum,
+                search.status(),
+                refusals,
+                databaseUpdates,
+                replication,
+                epochs,
+                ownRowUpdates,
+                twoNodeQuorum);
+        this.statusBuilder = new StatusBuilder(context, quorum, problems, presence, largeCluster);
+        this.publisher = new SnapshotPublisher(context, statusBuilder);
         this.logNotices = new LogNotices(context, quorum);
+        // Commands end with their epoch before renewals are submitted again.
+        parts.addAll(List.of(replication, submissions, linearReads, keepAlives, leaseExpiry, duties, staleVoters));
+        parts.addAll(List.of(twoNodeQuorum, presence, largeCluster, statusPolling, search, gracefulLeave));
+        parts.addAll(List.of(alertTimers, databaseUpdates, publisher));
+        discovery.ifPresent(parts::add);
 
-        context.tableChanged();
+        context.changes().tableChanged();
     }
 
     private Optional<Problem> discoveryProblem() {
@@ -135,7 +150,7 @@ public final class NodeMachine {
 
     /** Sets the epoch of this node's log. Call before the first step. */
     public NodeMachine inEpoch(Epoch epoch) {
-        context.epoch = epoch;
+        context.resumeEpoch(epoch);
         return this;
     }
 
@@ -144,7 +159,7 @@ public final class NodeMachine {
      * first step.
      */
     public NodeMachine withWitness() {
-        context.tieBreaker = TieBreakerPlace.AWAY;
+        context.member().tieBreakerChanged(TieBreakerPlace.AWAY);
         return this;
     }
 
@@ -155,14 +170,14 @@ public final class NodeMachine {
      * @param lateNanos how much later than its requested deadline this step runs; 0 if it is on time
      */
     public List<Effect> step(List<Input> inputs, Now now, long lateNanos) {
-        context.now = now;
+        context.clock().advanceTo(now);
         applySettings();
         discovery.ifPresent(DatabaseDiscovery::updatePermission);
         inputs.forEach(this::handle);
-        context.stepDelayed(lateNanos);
+        context.clock().stepDelayed(lateNanos);
         replication.checkDisk();
-        context.liveness.tick(now, lateNanos).forEach(presence::stateChanged);
-        context.raft(new RaftInput.Tick());
+        context.liveness().tick(now, lateNanos).forEach(presence::stateChanged);
+        context.outbox().toRaft(new RaftInput.Tick());
         stepRaft();
         largeCluster.tick();
         twoNodeQuorum.tick();
@@ -177,8 +192,9 @@ public final class NodeMachine {
         submissions.tick();
         linearReads.tick();
         statusPolling.tick();
-        if (!context.preferredUpstreams.isEmpty() && (submissions.hasPending() || linearReads.hasPending())) {
-            context.raft(new RaftInput.EntriesAwaited());
+        if (!context.topology().preferredUpstreams().isEmpty()
+                && (submissions.hasPending() || linearReads.hasPending())) {
+            context.outbox().toRaft(new RaftInput.EntriesAwaited());
         }
         stepRaft();
         presence.updateCaughtUp();
@@ -187,7 +203,7 @@ public final class NodeMachine {
         updateFreshness();
         reportReachable();
         finishStatusRequests();
-        if (context.takeTableChanged()) {
+        if (context.changes().takeTableChanged()) {
             presence.updateMonitoredNodes();
         }
         largeCluster.tick();
@@ -195,30 +211,32 @@ public final class NodeMachine {
         replication.snapshot();
         databaseUpdates.tick();
         publisher.tick();
-        return context.takeEffects();
+        return context.outbox().takeEffects(context.epoch());
     }
 
     /** Returns the state of Raft after the last step. */
     public RaftView raft() {
-        return context.raft;
+        return context.raft();
     }
 
     private void updateFreshness() {
         if (context.isSynced()) {
-            context.freshness.current(context.now.nanos());
-            context.leaderContact = context.raft
-                    .leader()
-                    .map(leader -> new MachineContext.LeaderContact(
-                            leader, context.now.wallMillis() - raft.leaderAge() / 1_000_000));
+            context.freshness().current(context.nanos());
+            context.member()
+                    .followed(context.raft()
+                            .leader()
+                            .map(leader -> new LocalMember.LeaderContact(
+                                    leader, context.wallMillis() - raft.leaderAge() / 1_000_000)));
         }
     }
 
     private void reportReachable() {
-        long index = context.caughtUp ? context.raft.commit() : 0;
+        long index = context.member().isCaughtUp() ? context.raft().commit() : 0;
         if (index != reportedIndex) {
             reportedIndex = index;
-            context.emitFirst(
-                    new Effect.CommittedIndex(index)); // callers that receive a reply may submit their next command
+            context.outbox()
+                    .emitFirst(new Effect.CommittedIndex(
+                            index)); // callers that receive a reply may submit their next command
         }
     }
 
@@ -233,32 +251,24 @@ public final class NodeMachine {
      * work: wake-ups cause most of the cost of an idle node.
      */
     public long deadlineNanos() {
-        long deadline = Math.min(replication.deadlineNanos(), context.liveness.deadlineNanos(context.now.nanos()));
-        deadline = Math.min(deadline, Math.min(submissions.deadlineNanos(), statusPolling.deadlineNanos()));
-        deadline = Math.min(deadline, Math.min(search.deadlineNanos(), gracefulLeave.deadlineNanos()));
-        deadline = Math.min(deadline, Math.min(linearReads.deadlineNanos(), leaseExpiry.deadlineNanos()));
-        deadline = Math.min(deadline, Math.min(presence.deadlineNanos(), databaseUpdates.deadlineNanos()));
-        deadline = Math.min(deadline, Math.min(keepAlives.deadlineNanos(), deferrableDeadlineNanos() + slackNanos()));
-        deadline = Math.min(deadline, Math.min(twoNodeQuorum.deadlineNanos(), largeCluster.deadlineNanos()));
-        return Math.min(
-                deadline, discovery.map(DatabaseDiscovery::deadlineNanos).orElse(Long.MAX_VALUE));
+        long deadline = context.liveness().deadlineNanos(context.nanos());
+        long deferrable = Long.MAX_VALUE;
+        for (MachinePart part : parts) {
+            deadline = Math.min(deadline, part.deadlineNanos());
+            deferrable = Math.min(deferrable, part.deferrableDeadlineNanos());
+        }
+        return Math.min(deadline, deferrable + slackNanos());
     }
 
     /** Returns how long deferrable work may wait. At rest, it waits for the step of the next heartbeat. */
     private long slackNanos() {
-        long beat = context.tuning.liveness().beat().toNanos();
+        long beat = context.tuning().liveness().beat().toNanos();
         return canDeferInputs() ? Math.min(beat, MAX_SLACK_NANOS) : beat / 4;
     }
 
     /** Returns whether deferrable inputs need not wake this node: all present nodes are known to be healthy, and Raft waits for none. */
     public boolean canDeferInputs() {
-        return context.caughtUp && !raft.awaitsMessages() && presence.areAllHealthy();
-    }
-
-    private long deferrableDeadlineNanos() {
-        long deadline =
-                Math.min(duties.deadlineNanos(), Math.min(alertTimers.deadlineNanos(), statusPolling.nextProbeNanos()));
-        return Math.min(deadline, publisher.deadlineNanos());
+        return context.member().isCaughtUp() && !raft.awaitsMessages() && presence.areAllHealthy();
     }
 
     private void handle(Input input) {
@@ -271,7 +281,7 @@ public final class NodeMachine {
         } else if (input instanceof Input.ConnectionClosed closed) {
             presence.connectionClosed(closed.node());
         } else if (input instanceof Input.DialRefused dialled) {
-            context.liveness.ended(dialled.node(), context.now).ifPresent(presence::stateChanged);
+            context.liveness().ended(dialled.node(), context.clock().now()).ifPresent(presence::stateChanged);
         } else if (input instanceof Input.Persisted persisted) {
             replication.persisted(persisted.sequence());
         } else if (input instanceof Input.EpochBegun begun) {
@@ -335,8 +345,8 @@ public final class NodeMachine {
         } else if (input instanceof Input.TieBreakerAnswered witnessed) {
             twoNodeQuorum.answered(witnessed.request(), witnessed.answer());
         } else if (input instanceof Input.KeysValidUntil until) {
-            context.keyExpiry.setExpiry(Instant.ofEpochMilli(until.wallMillis()));
-            context.changed();
+            problems.keysExpireAt(Instant.ofEpochMilli(until.wallMillis()));
+            context.changes().changed();
         } else if (input instanceof Input.Leave leave) {
             gracefulLeave.begin(leave.token(), leave.timeoutNanos());
         } else {
@@ -346,28 +356,28 @@ public final class NodeMachine {
 
     /** Applies the cluster-wide settings once they are known; defaults apply to settings that the cluster does not have. */
     private void applySettings() {
-        ReplicatedSettings agreed = context.state.replicatedSettings();
+        ReplicatedSettings agreed = context.state().replicatedSettings();
         if (appliedSettings.filter(agreed::equals).isPresent()) {
             return;
         }
         boolean isIn = !agreed.values().isEmpty() || (context.isSynced() && context.isInTable());
         if (isIn) {
             appliedSettings = Optional.of(agreed);
-            context.tuning = context.setup.underCluster().apply(agreed.values());
-            context.liveness.setTiming(context.tuning.liveness());
-            raft.setTiming(context.tuning.raft());
+            context.tune(agreed.values());
+            raft.setTiming(context.tuning().raft());
             discovery.ifPresent(each -> each.applySettings(agreed.values()));
-            context.changed();
+            context.changes().changed();
         }
     }
 
     private void received(Input.Received in) {
         Message message = in.message().withoutEpoch();
         boolean hasCluster = !in.clusterId().equals(NO_CLUSTER);
-        boolean sameCluster = context.inCluster && in.clusterId().equals(context.state.clusterId());
-        if (context.excluded
+        boolean sameCluster = context.member().inCluster()
+                && in.clusterId().equals(context.state().clusterId());
+        if (context.member().isExcluded()
                 || discovery.filter(DatabaseDiscovery::isForming).isPresent()
-                || (context.inCluster && admission.rejects(in.from()))) {
+                || (context.member().inCluster() && admission.rejects(in.from()))) {
             return;
         }
         if (hasCluster) {
@@ -387,9 +397,9 @@ public final class NodeMachine {
             } else if (overtaken) {
                 beginEpoch(in.message().epoch());
             }
-        } else if (message instanceof Message.Join join && context.inCluster) {
+        } else if (message instanceof Message.Join join && context.member().inCluster()) {
             admission.joinRequested(in.from(), join);
-        } else if (!context.inCluster && hasCluster) {
+        } else if (!context.member().inCluster() && hasCluster) {
             receivedFromMember(in, message);
         } else if (message instanceof Message.Bootstrap talk) {
             search.received(in.from(), talk.message());
@@ -399,7 +409,7 @@ public final class NodeMachine {
     /** Handles a message from a member of a cluster while this node has none. */
     private void receivedFromMember(Input.Received in, Message message) {
         search.receivedFromMember(in.from(), message).ifPresent(this::joined);
-        if (context.inCluster && epochs.isLater(in)) {
+        if (context.member().inCluster() && epochs.isLater(in)) {
             beginEpoch(in.message().epoch());
         }
     }
@@ -411,20 +421,12 @@ public final class NodeMachine {
 
     private void resetForEpoch() {
         raft = newRaft(RecoveredState.empty());
-        replication.resetForEpoch(raft);
-        submissions.startOver();
-        linearReads.resetForEpoch();
-        keepAlives.resetForEpoch();
-        duties.resetForEpoch();
-        staleVoters.resetForEpoch();
-        twoNodeQuorum.resetForEpoch();
-        presence.resetForEpoch();
-        largeCluster.resetForEpoch();
-        databaseUpdates.resetForEpoch();
+        replication.beginEpoch(raft);
+        parts.forEach(MachinePart::resetForEpoch);
     }
 
     private void epochBegun(Epoch epoch) {
-        if (epoch.equals(context.epoch)) {
+        if (epoch.equals(context.epoch())) {
             replication.logOpened();
             presence.reportReachable();
         }
@@ -432,8 +434,8 @@ public final class NodeMachine {
 
     private void handleMessage(NodeId from, long incarnation, Message message) {
         if (message instanceof Message.Raft engine) {
-            if (context.permission != RaftPermission.NONE && staleVoters.mayVote(from, incarnation)) {
-                context.raft(new RaftInput.Received(from, engine.message()));
+            if (context.discovery().permission() != RaftPermission.NONE && staleVoters.mayVote(from, incarnation)) {
+                context.outbox().toRaft(new RaftInput.Received(from, engine.message()));
             }
         } else if (message instanceof Message.Heartbeat beat) {
             factsFrom(from, beat.facts(), staleVoters.received(from, incarnation, beat.facts()));
@@ -487,7 +489,7 @@ public final class NodeMachine {
     private void bootstrapped(Input.Bootstrapped founded) {
         restart(founded.recovered());
         context.emit(new Effect.LogLine(
-                Severity.INFO, "bootstrapped cluster=" + context.setup.cluster() + " id=" + founded.clusterId()));
+                Severity.INFO, "bootstrapped cluster=" + context.setup().cluster() + " id=" + founded.clusterId()));
         enterCluster(founded.clusterId());
     }
 
@@ -504,57 +506,55 @@ public final class NodeMachine {
     private void renamed(NodeId id) {
         context.emit(new Effect.LogLine(
                 Severity.INFO, "uses id=" + id + ", which was reserved for its name, instead of id=" + context.self()));
-        context.setup = context.setup.renamed(id);
-        context.view(context.view); // the other nodes depend on the id of this one
+        context.rename(id);
         restart(RecoveredState.empty());
         search.renamed();
-        context.changedNow();
+        context.changes().changedNow();
     }
 
     private RaftMachine newRaft(RecoveredState recovered) {
-        context.preferredUpstreams = List.of();
+        context.topology().upstreamsAssigned(List.of());
         return new RaftMachine(
-                context.self(), context.tuning.raft(), recovered, PullTree::isRoutine, random, context.now.nanos());
+                context.self(), context.tuning().raft(), recovered, PullTree::isRoutine, random, context.nanos());
     }
 
     private void restart(RecoveredState recovered) {
         raft = newRaft(recovered);
-        context.raft = raft.view();
+        context.raftReplaced(raft.view());
         replication.begin(raft, recovered);
         replication.updateCandidacy();
     }
 
     private void joined(UUID clusterId) {
-        context.emit(
-                new Effect.LogLine(Severity.INFO, "joined cluster=" + context.setup.cluster() + " id=" + clusterId));
+        context.emit(new Effect.LogLine(
+                Severity.INFO, "joined cluster=" + context.setup().cluster() + " id=" + clusterId));
         enterCluster(clusterId);
         presence.addContacts(search.members());
         // The pings of the leader and the neighbours may have overtaken the admission.
         search.members().forEach(largeCluster::pinged);
         if (!search.members().isEmpty()) { // other new nodes may have no data either
-            context.raft(new RaftInput.Reachable(search.members()));
+            context.outbox().toRaft(new RaftInput.Reachable(search.members()));
         }
     }
 
     private void enterCluster(UUID clusterId) {
-        context.inCluster = true;
-        context.state = new ClusterState(clusterId);
+        context.enterCluster(clusterId);
         context.emit(new Effect.JoinedCluster(clusterId));
         presence.reportReachable();
-        context.changedNow();
+        context.changes().changedNow();
     }
 
     private void refused(Input.Refused refused) {
         problems.refused(refused.from(), refused.reason())
                 .ifPresent(line -> context.emit(new Effect.LogLine(Severity.WARNING, line)));
-        context.changed();
+        context.changes().changed();
     }
 
     private void viewChanged(Set<NodeId> members) {
-        context.view(members);
+        context.viewChanged(members);
         search.viewChanged();
         presence.viewChanged();
-        context.changes.hurry();
+        context.changes().hurry();
     }
 
     private void finishStatusRequests() {

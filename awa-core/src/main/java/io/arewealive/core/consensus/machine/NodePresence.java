@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  * Tracks which nodes are present, as observed by this node, and passes changes on to the replicated log and the event stream. Also sends this
  * node's heartbeats. Called from the node's loop only.
  */
-final class NodePresence {
+final class NodePresence implements MachinePart {
     /** After this time the connection to a lost node is closed, because TCP would try it again only seconds after a partition has ended. */
     private static final long LASTING_LOSS_MILLIS = 2_000;
 
@@ -41,9 +41,13 @@ final class NodePresence {
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
-    private final LeaderDuties duties;
+
+    /** Lets the leader reconsider its failure decisions. */
+    private final Runnable onEvidence;
+
     private final HeartbeatTiming timing;
     private final Set<NodeId> suspectedNodes = new HashSet<>();
+    private final Set<NodeId> changedWithoutQuorum = new HashSet<>();
     private final DepartedNodes departedNodes = new DepartedNodes();
     private Consumer<Transition> observationListener = transition -> {};
     private long transitionCount;
@@ -58,23 +62,24 @@ final class NodePresence {
     private Optional<NodeId> catchUpSource = Optional.empty();
     private long catchUpAskedNanos;
 
-    NodePresence(MachineContext context, StatusPolling statusPolling, LeaderDuties duties) {
+    NodePresence(MachineContext context, StatusPolling statusPolling, Runnable onEvidence) {
         this.context = context;
         this.statusPolling = statusPolling;
-        this.duties = duties;
+        this.onEvidence = onEvidence;
         this.timing = new HeartbeatTiming(context);
     }
 
     /** Returns when the next heartbeat is due: once this node has sent nothing to some node for a heartbeat interval. */
-    long deadlineNanos() {
-        long now = context.now.nanos();
+    @Override
+    public long deadlineNanos() {
+        long now = context.nanos();
         long every = timing.intervalNanos();
         if (!maySendHeartbeats()) {
             return now + every;
         }
         long oldest = now;
-        for (NodeId node : context.heartbeatReceivers()) {
-            oldest = Math.min(oldest, context.lastSentNanos(node));
+        for (NodeId node : context.topology().heartbeatReceivers()) {
+            oldest = Math.min(oldest, context.outbox().lastSentNanos(node));
         }
         return sendsHeartbeatsToAll ? now : oldest + every;
     }
@@ -89,6 +94,11 @@ final class NodePresence {
         return membershipChangeCount;
     }
 
+    /** Returns whether the state of a node has changed here while there was no quorum to confirm that. */
+    boolean hasChangedWithoutQuorum(NodeId node) {
+        return changedWithoutQuorum.contains(node);
+    }
+
     /** Sets the listener for the state changes that this node observes itself. */
     void onObservation(Consumer<Transition> listener) {
         observationListener = listener;
@@ -99,7 +109,7 @@ final class NodePresence {
         sendsHeartbeatsToAll = true;
         membershipChangeCount++;
         reportReachable();
-        if (departedNodes.viewChanged(context.view)) {
+        if (departedNodes.viewChanged(context.topology().view())) {
             reportLostNodes();
         }
     }
@@ -107,20 +117,22 @@ final class NodePresence {
     /** Handles a message from a node of this cluster. */
     void received(Input.Received in) {
         if (in.message() instanceof Message.Left) {
-            if (context.view.contains(in.from())) {
+            if (context.topology().view().contains(in.from())) {
                 departedNodes.left(in.from(), in.incarnation());
             }
-            context.liveness.left(in.from(), in.incarnation(), context.now).forEach(this::stateChanged);
+            context.liveness()
+                    .left(in.from(), in.incarnation(), context.clock().now())
+                    .forEach(this::stateChanged);
             return;
         }
         if (departedNodes.received(in.from(), in.incarnation())) {
             reportLostNodes();
         }
-        if (!context.caughtUp) {
+        if (!context.member().isCaughtUp()) {
             addContacts(List.of(in.from()));
         }
         boolean proof = in.message() instanceof Message.PingReply;
-        context.liveness
+        context.liveness()
                 .received(in.from(), in.incarnation(), proof, arrivalTime(in))
                 .forEach(this::stateChanged);
         if (suspectedNodes.contains(in.from()) && isHealthy(in.from())) {
@@ -130,7 +142,7 @@ final class NodePresence {
 
     /** Adds nodes from which this one may pull as long as it knows no others. */
     void addContacts(List<NodeId> nodes) {
-        if (contacts.addAll(nodes) && !context.caughtUp) {
+        if (contacts.addAll(nodes) && !context.member().isCaughtUp()) {
             reportReachable();
         }
     }
@@ -141,21 +153,20 @@ final class NodePresence {
      */
     private Now arrivalTime(Input.Received in) {
         long interval = timing.intervalNanos();
-        long waited = Math.max(0, Math.min(interval, context.now.nanos() - in.atNanos()));
-        return new Now(context.now.nanos() - waited, context.now.wallMillis() - waited / 1_000_000);
+        long waited = Math.max(0, Math.min(interval, context.nanos() - in.atNanos()));
+        return new Now(context.nanos() - waited, context.wallMillis() - waited / 1_000_000);
     }
 
     /** Handles facts that a node reports about itself. Those of the leader also determine how far this node has to catch up. */
     void factsReceived(NodeId from, NodeFacts facts) {
-        if (context.state.table().find(from).isPresent()) {
-            context.factsReceipts.put(from, new MachineContext.FactsReceipt(context.now.nanos(), context.lagOf(facts)));
+        if (context.state().table().find(from).isPresent()) {
 
-            context.liveness.setAllowance(from, timing.allowanceNanos(from, facts));
-            if (facts.differsFrom(context.facts.put(from, facts))) {
-                context.changes.addRows(List.of(from));
+            context.liveness().setAllowance(from, timing.allowanceNanos(from, facts));
+            if (context.peers().reported(new PeerFacts.Report(from, facts, context.nanos(), context.lagOf(facts)))) {
+                context.changes().addRows(List.of(from));
             }
         }
-        if (context.raft.leader().filter(from::equals).isPresent()) {
+        if (context.raft().leader().filter(from::equals).isPresent()) {
             catchUpIndex = OptionalLong.of(facts.last());
         }
     }
@@ -166,26 +177,29 @@ final class NodePresence {
      * newly known leader is asked for it at once, and again in case the reply is lost.
      */
     void updateCaughtUp() {
-        if (context.raft.quorum()) {
-            context.changedWithoutQuorum.clear();
+        if (context.raft().quorum()) {
+            changedWithoutQuorum.clear();
         }
-        if (context.caughtUp) {
+        if (context.member().isCaughtUp()) {
             return;
         }
-        Optional<NodeId> leader = context.raft.leader().filter(node -> context.inCluster);
-        boolean isRepeated = !context.isLeader() && context.now.nanos() - catchUpAskedNanos >= CATCH_UP_REPEAT_NANOS;
+        Optional<NodeId> leader =
+                context.raft().leader().filter(node -> context.member().inCluster());
+        boolean isRepeated = !context.isLeader() && context.nanos() - catchUpAskedNanos >= CATCH_UP_REPEAT_NANOS;
         if (leader.isPresent() && (!leader.equals(catchUpSource) || isRepeated)) {
             catchUpSource = leader;
-            catchUpAskedNanos = context.now.nanos();
+            catchUpAskedNanos = context.nanos();
             if (context.isLeader()) {
-                catchUpIndex = OptionalLong.of(context.raft.lastIndex());
+                catchUpIndex = OptionalLong.of(context.raft().lastIndex());
             } else {
                 statusPolling.ask(leader.get());
             }
         }
-        if (context.raft.quorum() && catchUpIndex.isPresent() && context.raft.applied() >= catchUpIndex.getAsLong()) {
-            context.caughtUp = true;
-            context.changedNow();
+        if (context.raft().quorum()
+                && catchUpIndex.isPresent()
+                && context.raft().applied() >= catchUpIndex.getAsLong()) {
+            context.member().caughtUp();
+            context.changes().changedNow();
         }
     }
 
@@ -197,22 +211,22 @@ final class NodePresence {
         if (departedNodes.connectionClosed(node)) {
             reportLostNodes();
         }
-        boolean matters = context.liveness.isMonitored(node)
+        boolean matters = context.liveness().isMonitored(node)
                 || context.isLeader()
-                || context.preferredUpstreams.contains(node)
-                || context.raft.membership().isVoter(node);
-        if (matters && context.liveness.closed(node, context.now)) {
+                || context.topology().preferredUpstreams().contains(node)
+                || context.raft().membership().isVoter(node);
+        if (matters && context.liveness().closed(node, context.clock().now())) {
             suspect(node);
             statusPolling.ask(node);
-            context.state
+            context.state()
                     .table()
                     .find(node)
                     .ifPresent(row -> context.emit(new Effect.Dial(node, row.host(), row.port())));
         }
     }
 
-    /** A new epoch has begun, with a log of its own. */
-    void resetForEpoch() {
+    @Override
+    public void resetForEpoch() {
         catchUpIndex = OptionalLong.empty();
         catchUpSource = Optional.empty();
         contacts.clear();
@@ -235,7 +249,7 @@ final class NodePresence {
     void stateReported(Transition transition) {
         record(transition);
 
-        if (transition.to() == NodeState.ONLINE && context.liveness.isMonitored(transition.node())) {
+        if (transition.to() == NodeState.ONLINE && context.liveness().isMonitored(transition.node())) {
             statusPolling.ask(transition.node());
         }
     }
@@ -249,35 +263,36 @@ final class NodePresence {
     private void record(Transition transition) {
         transitionCount++;
         NodeId node = transition.node();
-        if (!context.raft.quorum()) {
-            context.changedWithoutQuorum.add(node);
+        if (!context.raft().quorum()) {
+            changedWithoutQuorum.add(node);
         }
         String name = context.nameOf(node);
         boolean hasExplanation = !transition.reason().isEmpty() && transition.to() != NodeState.LEFT;
-        context.localEvents.add(
-                EventType.NODE_STATUS,
-                Severity.INFO,
-                name,
-                transition.to().describe(name) + (hasExplanation ? ": " + transition.reason() : ""),
-                Map.of(
-                        "node", node.toString(),
-                        "from", transition.from().word(),
-                        "to", transition.to().word(),
-                        "reason", transition.reason()));
+        context.localEvents()
+                .add(
+                        EventType.NODE_STATUS,
+                        Severity.INFO,
+                        name,
+                        transition.to().describe(name) + (hasExplanation ? ": " + transition.reason() : ""),
+                        Map.of(
+                                "node", node.toString(),
+                                "from", transition.from().word(),
+                                "to", transition.to().word(),
+                                "reason", transition.reason()));
         if (transition.to() == NodeState.ONLINE) {
             clearSuspicion(node);
         } else {
             suspect(node);
         }
-        duties.runSoon();
-        context.changes.addRows(List.of(node));
-        context.changes.hurry();
+        onEvidence.run();
+        context.changes().addRows(List.of(node));
+        context.changes().hurry();
     }
 
     /** Reports to the channel which nodes must not be in its view. */
     private void reportLostNodes() {
         Set<NodeId> lost = new HashSet<>(departedNodes.all());
-        context.liveness.peers().stream().filter(this::isLost).forEach(peer -> lost.add(peer.id()));
+        context.liveness().peers().stream().filter(this::isLost).forEach(peer -> lost.add(peer.id()));
         if (!lost.equals(reportedLost)) {
             reportedLost = lost;
             context.emit(new Effect.SetSuspectedNodes(lost));
@@ -290,30 +305,30 @@ final class NodePresence {
      * and so cannot wait for its end.
      */
     private boolean isLost(Peer peer) {
-        if (!context.isLargeCluster) {
+        if (!context.topology().isLargeCluster()) {
             return peer.state() == NodeState.OFFLINE;
         }
-        if (peer.state() != NodeState.OFFLINE || (context.raft.quorum() && context.isOnlineInLog(peer.id()))) {
+        if (peer.state() != NodeState.OFFLINE || (context.raft().quorum() && context.isOnlineInLog(peer.id()))) {
             return peer.state() == NodeState.LEFT;
         }
         return OfflineReason.of(peer.reason()) == OfflineReason.PROCESS_ENDED
-                || Math.abs(context.now.wallMillis() - peer.sinceMillis()) > LASTING_LOSS_MILLIS;
+                || Math.abs(context.wallMillis() - peer.sinceMillis()) > LASTING_LOSS_MILLIS;
     }
 
     private void suspect(NodeId node) {
         if (suspectedNodes.add(node)) {
-            context.raft(new RaftInput.Suspect(node, true));
+            context.outbox().toRaft(new RaftInput.Suspect(node, true));
         }
     }
 
     private void clearSuspicion(NodeId node) {
         if (suspectedNodes.remove(node)) {
-            context.raft(new RaftInput.Suspect(node, false));
+            context.outbox().toRaft(new RaftInput.Suspect(node, false));
         }
     }
 
     private boolean isHealthy(NodeId node) {
-        return context.liveness
+        return context.liveness()
                 .peer(node)
                 .filter(peer -> peer.state() == NodeState.ONLINE && !peer.isClosed())
                 .isPresent();
@@ -321,26 +336,26 @@ final class NodePresence {
 
     /** Selects the nodes of the view, and the running ones outside it: a node may have joined the cluster before the view. */
     private void updateReceivers() {
-        Set<NodeId> receivers = new LinkedHashSet<>(context.otherNodes);
-        for (Peer peer : context.liveness.monitoredPeers()) {
+        Set<NodeId> receivers = new LinkedHashSet<>(context.topology().otherNodes());
+        for (Peer peer : context.liveness().monitoredPeers()) {
             if (peer.isExpected() || context.isPresumedRunning(peer)) {
                 receivers.add(peer.id());
             }
         }
-        context.allReceivers = List.copyOf(receivers);
+        context.topology().runningNodesFound(receivers);
     }
 
     /** Reports to Raft from which nodes an observer may pull: the online ones among the voters and the monitored nodes. */
     void reportReachable() {
         updateReceivers();
-        Set<NodeId> online = new HashSet<>(context.raft.membership().voters());
-        context.liveness.monitoredPeers().forEach(peer -> online.add(peer.id()));
-        online.removeIf(node -> !context.liveness.isOnline(node));
+        Set<NodeId> online = new HashSet<>(context.raft().membership().voters());
+        context.liveness().monitoredPeers().forEach(peer -> online.add(peer.id()));
+        online.removeIf(node -> !context.liveness().isOnline(node));
         if (online.isEmpty()) {
             online.addAll(sourcesWithoutTable());
         }
-        if (context.inCluster) {
-            context.raft(new RaftInput.Reachable(List.copyOf(online)));
+        if (context.member().inCluster()) {
+            context.outbox().toRaft(new RaftInput.Reachable(List.copyOf(online)));
         }
     }
 
@@ -349,9 +364,9 @@ final class NodePresence {
      * small one may consist of nodes that have no log either, beside a cluster whose view is suspended.
      */
     private Set<NodeId> sourcesWithoutTable() {
-        Set<NodeId> sources = new HashSet<>(context.caughtUp ? List.of() : contacts);
-        if (sources.isEmpty() || !context.isLargeCluster) {
-            sources.addAll(context.otherNodes);
+        Set<NodeId> sources = new HashSet<>(context.member().isCaughtUp() ? List.of() : contacts);
+        if (sources.isEmpty() || !context.topology().isLargeCluster()) {
+            sources.addAll(context.topology().otherNodes());
         }
         return sources;
     }
@@ -359,33 +374,33 @@ final class NodePresence {
     /** Updates the monitored nodes and the known addresses from the node table. */
     void updateMonitoredNodes() {
         Map<NodeId, Boolean> monitored = new HashMap<>();
-        List<String> addresses = new ArrayList<>(context.setup.join());
-        for (Node node : context.state.table().view().nodes()) {
+        List<String> addresses = new ArrayList<>(context.setup().join());
+        for (Node node : context.state().table().view().nodes()) {
             if (!node.id().equals(context.self())) {
                 boolean isExpectedBack = node.lifetime() == Lifetime.PERMANENT
                         && context.maintenance(node.id()).isEmpty();
                 monitored.put(node.id(), isExpectedBack);
                 addresses.add(node.address());
-            } else if (!node.address().equals(context.setup.self().address())) {
+            } else if (!node.address().equals(context.setup().self().address())) {
                 addresses.add(node.address()); // if this data directory is a copy, the original node may be there
             }
         }
         if (monitored.isEmpty()) {
-            addresses.addAll(context.formerAddresses);
+            addresses.addAll(context.formerAddresses());
         }
-        context.liveness.monitor(monitored, context.now);
+        context.liveness().monitor(monitored, context.clock().now());
         updateReceivers();
         membershipChangeCount++;
-        context.retainSendTimes(monitored.keySet());
-        context.factsReceipts.keySet().retainAll(monitored.keySet());
-        context.facts.keySet().retainAll(monitored.keySet());
-        context.roundTrips.keySet().retainAll(monitored.keySet());
+        context.outbox()
+                .retainSendTimes(node ->
+                        monitored.containsKey(node) || context.topology().view().contains(node));
+        context.peers().retain(monitored.keySet());
         suspectedNodes.stream()
                 .filter(node -> !monitored.containsKey(node))
                 .toList()
                 .forEach(this::clearSuspicion); // a deleted node may return with the same id
-        addresses.addAll(context.discoveredAddresses);
-        if (!context.awaitsAddresses) {
+        addresses.addAll(context.discovery().addresses());
+        if (!context.discovery().awaitsAddresses()) {
             context.emit(new Effect.SetPeers(addresses.stream().distinct().toList()));
         }
     }
@@ -400,8 +415,8 @@ final class NodePresence {
         }
         long enough = timing.intervalNanos() * 17 / 20;
         List<NodeId> due = new ArrayList<>();
-        for (NodeId node : context.heartbeatReceivers()) {
-            if (sendsHeartbeatsToAll || context.now.nanos() - context.lastSentNanos(node) >= enough) {
+        for (NodeId node : context.topology().heartbeatReceivers()) {
+            if (sendsHeartbeatsToAll || context.nanos() - context.outbox().lastSentNanos(node) >= enough) {
                 due.add(node);
             }
         }
@@ -414,7 +429,7 @@ final class NodePresence {
 
     /** Returns whether all present nodes are known to be healthy. Their next heartbeats then contain nothing urgent. */
     boolean areAllHealthy() {
-        for (NodeId node : context.heartbeatReceivers()) {
+        for (NodeId node : context.topology().heartbeatReceivers()) {
             if (!isHealthy(node)) {
                 return false;
             }
@@ -423,6 +438,6 @@ final class NodePresence {
     }
 
     private boolean maySendHeartbeats() {
-        return context.inCluster && !context.leaving;
+        return context.member().inCluster() && !context.member().isLeaving();
     }
 }

@@ -9,6 +9,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class ObservationRelay {
     private final MachineContext context;
     private final Neighbours neighbours;
     private final DistantNodes distantNodes;
+    private final Map<NodeId, RelayedObservation> latest = new HashMap<>();
     private final Map<NodeId, RelayedObservation> unsent = new TreeMap<>();
     private final Set<NodeId> informedNeighbours = new HashSet<>();
     private boolean isActive;
@@ -52,22 +54,22 @@ final class ObservationRelay {
             return;
         }
         isActive = active;
-        context.relayedObservations.clear();
+        latest.clear();
         unsent.clear();
-        nextBatchNanos = context.now.nanos();
-        nextRepeatNanos = context.now.nanos();
-        context.liveness.monitoredPeers().stream()
+        nextBatchNanos = context.nanos();
+        nextRepeatNanos = context.nanos();
+        context.liveness().monitoredPeers().stream()
                 .filter(context::differsFromLog)
                 .forEach(peer -> observed(peer.id(), peer.state(), peer.reason()));
     }
 
     /** Records a state that this node has observed itself. Suspicions are not passed on. */
     void observed(NodeId node, NodeState state, String reason) {
-        RelayedObservation known = context.relayedObservations.get(node);
+        RelayedObservation known = latest.get(node);
         if (isActive
                 && state != NodeState.SUSPECT
                 && (known == null || known.observation().state() != state)) {
-            long stamp = Math.max(context.now.wallMillis(), known == null ? FORMER + 1 : known.stamp() + 1);
+            long stamp = Math.max(context.wallMillis(), known == null ? FORMER + 1 : known.stamp() + 1);
             store(new RelayedObservation(new Observation(node, state, reason), context.self(), stamp));
         }
     }
@@ -85,23 +87,23 @@ final class ObservationRelay {
     private void merge(RelayedObservation relayed) {
         Observation observation = relayed.observation();
         NodeId node = observation.node();
-        if (context.state.table().find(node).isEmpty() || !isNewer(relayed)) {
+        if (context.state().table().find(node).isEmpty() || !isNewer(relayed)) {
             return;
         }
         store(relayed);
         if (!node.equals(context.self())) {
             distantNodes.takeOver(observation, false);
-        } else if (!context.leaving) {
+        } else if (!context.member().isLeaving()) {
             observed(node, NodeState.ONLINE, "");
         }
     }
 
     private boolean isNewer(RelayedObservation relayed) {
         NodeId node = relayed.observation().node();
-        RelayedObservation known = context.relayedObservations.get(node);
+        RelayedObservation known = latest.get(node);
         if (known == null) {
             return relayed.stamp() != FORMER
-                    || context.liveness
+                    || context.liveness()
                             .peer(node)
                             .filter(peer -> peer.state() == NodeState.UNKNOWN)
                             .isPresent();
@@ -112,14 +114,18 @@ final class ObservationRelay {
                 || (relayed.stamp() == known.stamp() && relayed.stamp() != FORMER && isWorse);
     }
 
+    Optional<RelayedObservation> latestOf(NodeId node) {
+        return Optional.ofNullable(latest.get(node));
+    }
+
     private void store(RelayedObservation relayed) {
-        context.relayedObservations.put(relayed.observation().node(), relayed);
+        latest.put(relayed.observation().node(), relayed);
         unsent.put(relayed.observation().node(), relayed);
     }
 
     /** Sends what is due: everything to a new neighbour, and new observations to the others. */
     void tick() {
-        long now = context.now.nanos();
+        long now = context.nanos();
         if (!isActive || now - nextBatchNanos < 0) {
             return;
         }
@@ -131,7 +137,7 @@ final class ObservationRelay {
         List<NodeId> receivers = neighbours.online();
         informedNeighbours.retainAll(receivers);
         for (NodeId neighbour : receivers) {
-            if (context.protocol(neighbour) >= Protocol.NEIGHBOURS && informedNeighbours.add(neighbour)) {
+            if (context.versions().of(neighbour) >= Protocol.NEIGHBOURS && informedNeighbours.add(neighbour)) {
                 context.send(neighbour, new Relay(allObservations(), true));
             } else if (!unsent.isEmpty()) {
                 context.send(neighbour, new Relay(List.copyOf(unsent.values()), false));
@@ -149,16 +155,14 @@ final class ObservationRelay {
 
     private List<RelayedObservation> allObservations() {
         List<RelayedObservation> all = new ArrayList<>();
-        for (Node node : context.state.table().view().nodes()) {
-            Optional.ofNullable(context.relayedObservations.get(node.id()))
-                    .or(() -> formerState(node.id()))
-                    .ifPresent(all::add);
+        for (Node node : context.state().table().view().nodes()) {
+            latestOf(node.id()).or(() -> formerState(node.id())).ifPresent(all::add);
         }
         return all;
     }
 
     private Optional<RelayedObservation> formerState(NodeId node) {
-        return context.liveness
+        return context.liveness()
                 .peer(node)
                 .filter(peer -> peer.state() != NodeState.UNKNOWN && peer.state() != NodeState.SUSPECT)
                 .map(peer -> new RelayedObservation(

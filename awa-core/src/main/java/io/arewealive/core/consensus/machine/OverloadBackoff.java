@@ -31,23 +31,23 @@ final class OverloadBackoff {
 
     OverloadBackoff(MachineContext context) {
         this.context = context;
-        this.untilNanos = context.now.nanos();
+        this.untilNanos = context.nanos();
     }
 
     void update() {
-        OptionalLong latest = context.state.failureDecisions().alarms().latestFalseAlarmMillis();
+        OptionalLong latest = context.state().failureDecisions().alarms().latestFalseAlarmMillis();
         boolean isNew = latest.isPresent() && !latest.equals(seenMillis);
         seenMillis = latest;
         // A node that starts also applies the series of the past.
         if (isNew
-                && context.isLargeCluster
-                && Math.abs(context.now.wallMillis() - latest.getAsLong()) < PERIOD.toMillis()) {
-            untilNanos = context.now.nanos() + PERIOD.toNanos();
+                && context.topology().isLargeCluster()
+                && Math.abs(context.wallMillis() - latest.getAsLong()) < PERIOD.toMillis()) {
+            untilNanos = context.nanos() + PERIOD.toNanos();
         }
-        boolean isNeeded = context.now.nanos() - untilNanos < 0;
+        boolean isNeeded = context.nanos() - untilNanos < 0;
         if (isNeeded != isActive(context)) {
-            context.liveness.setBackoff(isNeeded ? EXTRA_TIME.toNanos() : 0);
-            context.changed();
+            context.liveness().setBackoff(isNeeded ? EXTRA_TIME.toNanos() : 0);
+            context.changes().changed();
             context.emit(
                     isNeeded
                             ? new Effect.LogLine(Severity.WARNING, MESSAGE + "; " + REMEDY)
@@ -64,6 +64,6 @@ final class OverloadBackoff {
 
     /** Returns whether the extra time applies. */
     static boolean isActive(MachineContext context) {
-        return context.liveness.backoffNanos() > 0;
+        return context.liveness().backoffNanos() > 0;
     }
 }

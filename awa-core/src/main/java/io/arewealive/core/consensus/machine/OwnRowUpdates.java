@@ -16,22 +16,19 @@ import java.util.Optional;
 final class OwnRowUpdates {
 
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long COMMAND_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final MachineContext context;
     private final CommandSubmissions submissions;
-    private final LeaderDuties duties;
 
     private Optional<CommandId> pendingCommand = Optional.empty();
     private long nextAttemptNanos;
     private Optional<String> refusal = Optional.empty();
 
-    OwnRowUpdates(MachineContext context, CommandSubmissions submissions, LeaderDuties duties) {
+    OwnRowUpdates(MachineContext context, CommandSubmissions submissions) {
         this.context = context;
         this.submissions = submissions;
-        this.duties = duties;
 
-        this.nextAttemptNanos = context.now.nanos();
+        this.nextAttemptNanos = context.nanos();
     }
 
     /**
@@ -43,29 +40,26 @@ final class OwnRowUpdates {
             pendingCommand = Optional.empty();
         }
         if (!context.isSynced()
-                || context.leaving
+                || context.member().isLeaving()
                 || pendingCommand.isPresent()
-                || nextAttemptNanos - context.now.nanos() > 0) {
+                || nextAttemptNanos - context.nanos() > 0) {
             return;
         }
-        Node own = context.setup.self();
-        Optional<Node> row = context.state.table().find(own.id());
+        Node own = context.setup().self();
+        Optional<Node> row = context.state().table().find(own.id());
         boolean same =
                 row.filter(r -> r.pinned() ? r.claimed() : isSame(r, own)).isPresent();
         if (same) {
             return;
         }
-        nextAttemptNanos = context.now.nanos() + RETRY_NANOS;
-        CommandId id = duties.newCommandId();
+        nextAttemptNanos = context.nanos() + RETRY_NANOS;
+        CommandId id = submissions.newCommandId();
         pendingCommand = Optional.of(id);
         submissions.submit(
                 new Envelope(
-                        id,
-                        context.now.wallMillis(),
-                        "node:" + own.name(),
-                        new Command.Edit(new TableEdit.Announce(own))),
+                        id, context.wallMillis(), "node:" + own.name(), new Command.Edit(new TableEdit.Announce(own))),
                 new CommandClient.Own(),
-                COMMAND_TIMEOUT_NANOS);
+                CommandSubmissions.OWN_TIMEOUT_NANOS);
     }
 
     /** Compares two entries. A voting preference set by an operator is not a difference. */
@@ -87,9 +81,9 @@ final class OwnRowUpdates {
                         Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));
         if (refusal.isPresent()) {
             // Without a row this node cannot work, and its predecessor may be about to count as lost.
-            nextAttemptNanos = context.now.nanos() + (context.isInTable() ? 60 : 3) * RETRY_NANOS;
+            nextAttemptNanos = context.nanos() + (context.isInTable() ? 60 : 3) * RETRY_NANOS;
         }
-        context.changedNow();
+        context.changes().changedNow();
     }
 
     /** Returns why the cluster has refused the entry of this node. */

@@ -30,7 +30,7 @@ final class PingSchedule {
 
     /** Returns whether to ping now, and records that if so. */
     boolean takeTurn(NodeFacts own) {
-        boolean isNeeded = context.isLargeCluster ? isNeededByNeighbours(own) : isNeededForStatus(own);
+        boolean isNeeded = context.topology().isLargeCluster() ? isNeededByNeighbours(own) : isNeededForStatus(own);
         if (isNeeded) {
             last = Optional.of(own);
         }
@@ -39,15 +39,15 @@ final class PingSchedule {
 
     /** Pings request the heartbeats of a node that does not regard this one as its neighbour. */
     private boolean isNeededByNeighbours(NodeFacts own) {
-        return !context.hasSettledNeighbours
+        return !context.topology().hasSettledNeighbours()
                 || last.filter(former -> own.uptimeMillis() - former.uptimeMillis() < IDLE_INTERVAL_MILLIS)
                         .isEmpty();
     }
 
     private boolean isNeededForStatus(NodeFacts own) {
-        return context.monitorsAllNodes
+        return context.discovery().monitorsAllNodes()
                 || last.filter(former -> isUnchanged(own, former)).isEmpty()
-                || context.liveness.monitoredPeers().stream().anyMatch(peer -> isBehind(peer, own));
+                || context.liveness().monitoredPeers().stream().anyMatch(peer -> isBehind(peer, own));
     }
 
     private static boolean isUnchanged(NodeFacts own, NodeFacts former) {
@@ -59,8 +59,10 @@ final class PingSchedule {
     }
 
     private boolean isBehind(Peer peer, NodeFacts own) {
-        NodeFacts facts = context.facts.get(peer.id());
         return peer.state() == NodeState.ONLINE
-                && (facts == null || !facts.synced() || facts.applied() != own.applied());
+                && context.peers()
+                        .factsOf(peer.id())
+                        .filter(facts -> facts.synced() && facts.applied() == own.applied())
+                        .isEmpty();
     }
 }

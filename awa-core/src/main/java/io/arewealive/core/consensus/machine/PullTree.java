@@ -73,11 +73,14 @@ final class PullTree {
         if (context.isLeader()) {
             tiers.ifPresent(this::notifyOrphans);
         }
-        boolean applies = context.isLargeCluster
-                && context.caughtUp
-                && !context.raft.membership().needsObserverCopies();
-        Optional<Basis> current = Optional.of(
-                        new Basis(context.epoch, context.raft.applied(), context.raft.membership(), settledLeader()))
+        boolean applies = context.topology().isLargeCluster()
+                && context.member().isCaughtUp()
+                && !context.raft().membership().needsObserverCopies();
+        Optional<Basis> current = Optional.of(new Basis(
+                        context.epoch(),
+                        context.raft().applied(),
+                        context.raft().membership(),
+                        settledLeader()))
                 .filter(any -> applies);
         if (!current.equals(basis)) {
             basis = current;
@@ -88,33 +91,34 @@ final class PullTree {
                         arranged.map(each -> each.upstreamsOf(context.self())).orElse(List.of());
             }
         }
-        List<NodeId> upstreams = context.raft.membership().isVoter(context.self()) ? List.of() : assigned;
-        if (!upstreams.equals(context.preferredUpstreams)) {
-            context.preferredUpstreams = upstreams;
-            context.raft(new RaftInput.Preferred(upstreams));
+        List<NodeId> upstreams = context.raft().membership().isVoter(context.self()) ? List.of() : assigned;
+        if (!upstreams.equals(context.topology().preferredUpstreams())) {
+            assert !upstreams.contains(context.self()) : "a node pulls from itself";
+            context.topology().upstreamsAssigned(upstreams);
+            context.outbox().toRaft(new RaftInput.Preferred(upstreams));
         }
     }
 
     /** Returns the leader that does not serve observers. */
     private Optional<NodeId> settledLeader() {
-        Optional<NodeId> leader = context.leaderContact.map(MachineContext.LeaderContact::leader);
+        Optional<NodeId> leader = context.member().leaderContact().map(LocalMember.LeaderContact::leader);
         if (!leader.equals(latestLeader)) {
             previousLeader = latestLeader;
             latestLeader = leader;
-            leaderChangedNanos = context.now.nanos();
+            leaderChangedNanos = context.nanos();
         }
-        boolean isNew = context.now.nanos() - leaderChangedNanos < NEW_LEADER_NANOS;
+        boolean isNew = context.nanos() - leaderChangedNanos < NEW_LEADER_NANOS;
         return previousLeader.filter(any -> isNew).or(() -> leader);
     }
 
     private Tiers arrange(Basis current) {
         Membership membership = current.membership();
         List<Observer> observers = new ArrayList<>();
-        for (Node node : context.state.table().view().nodes()) {
+        for (Node node : context.state().table().view().nodes()) {
             if (!membership.isVoter(node.id()) && canServe(node.id())) {
                 observers.add(new Observer(
                         node.id(),
-                        context.state.nodeCondition(node.id()).orElseThrow().sinceMillis()));
+                        context.state().nodeCondition(node.id()).orElseThrow().sinceMillis()));
             }
         }
         observers.sort(Comparator.comparingLong(Observer::onlineSinceMillis).thenComparing(Observer::id));
@@ -124,11 +128,11 @@ final class PullTree {
         return new Tiers(
                 voters,
                 observers.stream().map(Observer::id).toList(),
-                context.tuning.sizes().firstTier());
+                context.tuning().sizes().firstTier());
     }
 
     private boolean canServe(NodeId node) {
-        return context.isOnlineInLog(node) && context.state.protocol(node) >= Protocol.IDLE_PULLS;
+        return context.isOnlineInLog(node) && context.state().protocol(node) >= Protocol.IDLE_PULLS;
     }
 
     /** Notifies the nodes whose upstream node has been lost since the last update. They would learn of it only from that node, or by a timeout. */

@@ -23,12 +23,12 @@ final class Quorum {
      * considers online. Raft waits more than twice as long before it ends such a leadership, to avoid ending it unnecessarily.
      */
     boolean isPresent() {
-        return context.raft.quorum() && (!context.isLeader() || isReachable());
+        return context.raft().quorum() && (!context.isLeader() || isReachable());
     }
 
     /** Returns whether a majority of the voters is online, as observed by this node; during a change of voters, a majority of both sets. */
     boolean isReachable() {
-        var membership = context.raft.deciders();
+        var membership = context.raft().deciders();
         return isMajority(membership.voters()) && (!membership.isJoint() || isMajority(membership.outgoing()));
     }
 
@@ -44,7 +44,7 @@ final class Quorum {
 
     /** Returns what is missing and what to do, for a client whose command was not written. */
     String explain() {
-        Set<NodeId> voters = context.raft.membership().voters();
+        Set<NodeId> voters = context.raft().membership().voters();
         if (voters.isEmpty()) {
             return "no quorum: this node has not joined a cluster yet; nothing was written, try again when it has";
         }
@@ -57,13 +57,13 @@ final class Quorum {
 
     /** Returns what is missing, for the status. */
     String describe() {
-        Set<NodeId> voters = context.raft.membership().voters();
+        Set<NodeId> voters = context.raft().membership().voters();
         return voters.isEmpty() ? "this node has not joined a cluster yet" : describeMissing();
     }
 
     /** Returns what is missing and what to do, for a client whose read failed. */
     String explainRead() {
-        Set<NodeId> voters = context.raft.membership().voters();
+        Set<NodeId> voters = context.raft().membership().voters();
         return voters.isEmpty()
                 ? "this node has not joined a cluster yet; try again when it has"
                 : describeMissing() + ". Start them or repair the network, or read the local copy";
@@ -71,14 +71,14 @@ final class Quorum {
 
     /** Returns the explanation for a client if only this node takes no part in decisions, while others may. */
     Optional<String> localFault() {
-        return context.disk == DiskState.FAILED
+        return context.member().disk() == DiskState.FAILED
                 ? Optional.of("the log of this node has stopped (see its status); use another node")
                 : Optional.empty();
     }
 
     /** Describes the voters that lack a majority. During a change of voters, these may be the previous ones. */
     private String describeMissing() {
-        Membership membership = context.raft.membership();
+        Membership membership = context.raft().membership();
         Set<NodeId> voters = membership.isJoint() && !isMajority(membership.outgoing())
                 ? membership.outgoing()
                 : membership.voters();

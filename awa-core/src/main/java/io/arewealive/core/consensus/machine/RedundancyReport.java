@@ -25,7 +25,7 @@ final class RedundancyReport {
 
     /** Returns the hint; empty if the voters allow the loss of any single node. {@link TwoNodeQuorum} reports problems of the tie-breaker. */
     Optional<Problem> hint() {
-        Membership membership = context.raft.membership();
+        Membership membership = context.raft().membership();
         Set<NodeId> voters = membership.voters();
         List<NodeId> needed = Stream.concat(neededOf(voters), neededOf(membership.outgoing()))
                 .distinct()
@@ -49,7 +49,9 @@ final class RedundancyReport {
 
     /** The log counts, too, because the state of a distant node may be outdated here. */
     private boolean works(NodeId id) {
-        return context.isOnline(id) && context.canWrite(id) && (!context.isLargeCluster || context.isOnlineInLog(id));
+        return context.isOnline(id)
+                && context.peers().canWrite(id)
+                && (!context.topology().isLargeCluster() || context.isOnlineInLog(id));
     }
 
     private Optional<Problem> duringChange(List<NodeId> needed) {
@@ -75,18 +77,18 @@ final class RedundancyReport {
     }
 
     private Optional<Problem> forSingleVoter(NodeId voter) {
-        List<Node> rows = context.state.table().view().nodes();
+        List<Node> rows = context.state().table().view().nodes();
         List<Node> others = rows.stream()
                 .filter(node -> !node.id().equals(voter) && context.isOnline(node.id()))
                 .toList();
         long couldVote = others.stream().filter(node -> node.votes().mayVote()).count();
-        if (couldVote >= 2 && context.tuning.votersMax() > 1) {
+        if (couldVote >= 2 && context.tuning().votersMax() > 1) {
             return duringChange(List.of(voter)); // they become voters as soon as they have caught up
         }
         String name = context.nameOf(voter);
         if (rows.size() <= 1) {
             String message = name + " is the only node: its loss would stop all writes, and no other node has the data";
-            return context.setup.isOnLoopback()
+            return context.setup().isOnLoopback()
                     ? hint(
                             message + "; it listens on loopback, where other hosts cannot reach it",
                             "start two more nodes on this host with: awa server --join " + address()
@@ -104,11 +106,11 @@ final class RedundancyReport {
     }
 
     private String remedy(long couldVote) {
-        if (context.tuning.votersMax() <= 1) {
+        if (context.tuning().votersMax() <= 1) {
             return "let three nodes vote: awa config set awa.voters.max 3";
         }
         return couldVote == 1
-                ? (context.tieBreaker.isGiven()
+                ? (context.member().tieBreaker().isGiven()
                                 ? "let both reach the same awa.witness"
                                 : "give both a database or a directory that they reach as awa.witness")
                         + ", or add a witness on a third host: awa server"
@@ -130,10 +132,10 @@ final class RedundancyReport {
     }
 
     private String address() {
-        return context.state
+        return context.state()
                 .table()
                 .find(context.self())
-                .orElse(context.setup.self())
+                .orElse(context.setup().self())
                 .address();
     }
 

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * Runs the replicated log of this node: executes its effects, applies committed entries and schedules snapshots. Called from the node's loop
  * only.
  */
-final class Replication {
+final class Replication implements MachinePart {
 
     private final MachineContext context;
     private RaftMachine raft;
@@ -39,12 +39,14 @@ final class Replication {
     private final LeaseKeepAlives keepAlives;
     private final LeaderDuties duties;
     private final OwnRowUpdates ownRowUpdates;
-    private final StatusProblems problems;
+
     private final DatabaseUpdates databaseUpdates;
     private final TreeRouting routing;
     private long replayThrough;
     private boolean waitingForLog;
-    private boolean hasConflictingLog;
+    private String logFailure = "";
+    private Optional<String> logConflict = Optional.empty();
+    private Optional<String> snapshotFailure = Optional.empty();
     private boolean isNewNode;
     private Membership appliedMembership;
     private final SnapshotSchedule snapshotSchedule;
@@ -59,7 +61,7 @@ final class Replication {
             LeaseKeepAlives keepAlives,
             LeaderDuties duties,
             OwnRowUpdates ownRowUpdates,
-            StatusProblems problems,
+
             DatabaseUpdates databaseUpdates,
             TreeRouting routing) {}
 
@@ -71,7 +73,7 @@ final class Replication {
         this.keepAlives = parts.keepAlives();
         this.duties = parts.duties();
         this.ownRowUpdates = parts.ownRowUpdates();
-        this.problems = parts.problems();
+
         this.databaseUpdates = parts.databaseUpdates();
         this.routing = parts.routing();
         this.snapshotSchedule = new SnapshotSchedule(context);
@@ -93,19 +95,18 @@ final class Replication {
     }
 
     /** Starts over with this Raft machine and an empty log for a new epoch. Until the new log is open, no Raft input is processed. */
-    void resetForEpoch(RaftMachine machine) {
+    void beginEpoch(RaftMachine machine) {
         raft = machine;
         diskStallDetector.begin();
-        context.raft = machine.view();
+        context.raftReplaced(machine.view());
         replayThrough = 0;
-        appliedMembership = context.raft.membership();
+        appliedMembership = context.raft().membership();
         snapshotSchedule.begin(0);
         trimmableIndex = 0;
         waitingForLog = true;
-        if (hasConflictingLog) {
-            hasConflictingLog = false;
-            context.disk = DiskState.WORKS;
-            problems.setLogConflict(Optional.empty());
+        if (logConflict.isPresent()) {
+            context.member().diskRecovered();
+            logConflict = Optional.empty();
         }
     }
 
@@ -121,20 +122,36 @@ final class Replication {
 
     /** Reports to Raft whether this node may be the leader. */
     void updateCandidacy() {
-        context.raft(
-                new RaftInput.Ineligible(context.disk == DiskState.WAITS || context.permission != RaftPermission.ALL));
+        context.outbox()
+                .toRaft(new RaftInput.Ineligible(context.member().disk() == DiskState.WAITS
+                        || context.discovery().permission() != RaftPermission.ALL));
+    }
+
+    /** Returns why the disk does not work. */
+    String logFailure() {
+        return logFailure;
+    }
+
+    /** Returns why the log of this node conflicts with the committed log of another one. */
+    Optional<String> logConflict() {
+        return logConflict;
+    }
+
+    Optional<String> snapshotFailure() {
+        return snapshotFailure;
     }
 
     /** Returns when Raft needs its next step. */
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         return waitingForLog ? Long.MAX_VALUE : raft.deadlineNanos();
     }
 
     /** Records that a snapshot could not be written. */
     void snapshotFailed(String reason) {
         snapshotSchedule.failed(reason);
-        problems.snapshotFailed(Optional.of(reason));
-        context.changed();
+        snapshotFailure = Optional.of(reason);
+        context.changes().changed();
     }
 
     /** All writes up to this one are on disk. */
@@ -142,7 +159,7 @@ final class Replication {
         if (diskStallDetector.completed(sequence)) {
             logResumed();
         }
-        context.raft(new RaftInput.Persisted(sequence));
+        context.outbox().toRaft(new RaftInput.Persisted(sequence));
     }
 
     /** Stops taking part in decisions if the disk no longer responds. */
@@ -160,8 +177,8 @@ final class Replication {
 
     /** No data is lost, but this node must not be the leader. */
     private void waitForDisk(String reason) {
-        context.disk = DiskState.WAITS;
-        problems.logFailed(reason);
+        context.member().diskStalled();
+        logFailure = reason;
         updateCandidacy();
         reportDegraded(
                 Severity.CRITICAL,
@@ -172,22 +189,22 @@ final class Replication {
     /** The log can be written again. */
     void logResumed() {
         diskStallDetector.reported();
-        context.disk = DiskState.WORKS;
+        context.member().diskRecovered();
         updateCandidacy();
         reportDegraded(Severity.INFO, "the log can be written again", Map.of("over", "true"));
     }
 
     private void reportDegraded(Severity severity, String message, Map<String, String> details) {
-        context.localEvents.add(
-                EventType.DEGRADED, severity, context.setup.self().name(), message, details);
-        context.changedNow();
+        context.localEvents()
+                .add(EventType.DEGRADED, severity, context.setup().self().name(), message, details);
+        context.changes().changedNow();
     }
 
     /** Writing the log has failed. It is not written again before a restart. */
     void logFailed(String reason) {
-        context.disk = DiskState.FAILED;
-        problems.logFailed(reason);
-        context.raft(new RaftInput.PersistFailed(reason));
+        context.member().diskFailed();
+        logFailure = reason;
+        context.outbox().toRaft(new RaftInput.PersistFailed(reason));
         reportDegraded(
                 Severity.CRITICAL,
                 "the log cannot be written, this node takes no part in decisions: " + reason,
@@ -196,28 +213,32 @@ final class Replication {
 
     /** The Raft machine has halted: its disk failed, or its log conflicts with that of another node. */
     private void halted(String reason) {
-        if (context.disk != DiskState.FAILED) {
-            context.disk = DiskState.FAILED;
-            hasConflictingLog = true;
-            problems.setLogConflict(Optional.of(reason));
+        if (context.member().disk() != DiskState.FAILED) {
+            context.member().diskFailed();
+
+            logConflict = Optional.of(reason);
             reportDegraded(
                     Severity.CRITICAL, "this node takes no part in decisions: " + reason, Map.of("problem", reason));
         }
-        context.changedNow();
+        context.changes().changedNow();
     }
 
     /** Processes Raft inputs and executes the resulting effects until there are no more inputs. */
     void processInputs() {
         if (waitingForLog) {
-            context.takeRaftInputs();
+            context.outbox().takeRaftInputs();
             return;
         }
-        for (List<RaftInput> inputs = context.takeRaftInputs(); !inputs.isEmpty(); inputs = context.takeRaftInputs()) {
-            List<RaftEffect> effects = raft.step(inputs, context.now.nanos());
-            context.raft = raft.view();
+        for (List<RaftInput> inputs = context.outbox().takeRaftInputs();
+                !inputs.isEmpty();
+                inputs = context.outbox().takeRaftInputs()) {
+            List<RaftEffect> effects = raft.step(inputs, context.nanos());
+            context.raftStepped(raft.view());
             effects.forEach(this::execute);
         }
-        if (isNewNode && context.caughtUp) {
+        assert !context.isLeader() || context.discovery().permission() == RaftPermission.ALL
+                : "a leader without permission";
+        if (isNewNode && context.member().isCaughtUp()) {
             isNewNode = false;
             reportMissedEvents(0);
         }
@@ -255,7 +276,7 @@ final class Replication {
             }
         } else if (effect instanceof RaftEffect.MembershipChanged) {
             duties.recordStarts();
-            context.changed();
+            context.changes().changed();
         } else if (effect instanceof RaftEffect.Halted halted) {
             halted(halted.reason());
         } else {
@@ -275,8 +296,8 @@ final class Replication {
         if (entry.kind() == Entry.Kind.MEMBERSHIP) {
             appliedMembership = RaftCodec.membershipOf(entry);
         }
-        Applied applied =
-                decode("entry " + entry.index() + " of the log", () -> context.state.apply(entry, appliedMembership));
+        Applied applied = decode(
+                "entry " + entry.index() + " of the log", () -> context.state().apply(entry, appliedMembership));
         if (entry.index() > replayThrough && !isNewNode) {
             applied.events().forEach(event -> context.emit(new Effect.PublishEvent(event)));
         }
@@ -287,15 +308,15 @@ final class Replication {
         keepAlives.applied(applied);
         submissions.applied(applied);
         if (applied.tableChanged()) {
-            context.tableEdited();
+            context.changes().tableEdited();
         }
         ownRowUpdates.applied(applied);
 
         if (!applied.events().isEmpty()) {
-            context.changes.hurry();
+            context.changes().hurry();
         }
         if (!applied.affectsOnlyLeases()) { // at least the log position is new
-            applied.affectedNodes().ifPresentOrElse(context.changes::addRows, context::changed);
+            applied.affectedNodes().ifPresentOrElse(context.changes()::addRows, context.changes()::changed);
         }
     }
 
@@ -309,17 +330,17 @@ final class Replication {
     }
 
     private void restore(RaftEffect.Restore restore) {
-        long eventsBefore = context.state.events().lastNumber();
-        context.state = decode("the state of the cluster", () -> ClusterState.restore(restore.data()));
+        long eventsBefore = context.state().events().lastNumber();
+        context.stateRestored(decode("the state of the cluster", () -> ClusterState.restore(restore.data())));
         appliedMembership = restore.meta().membership();
         snapshotSchedule.begin(restore.meta().index());
-        context.emit(new Effect.KeysRestored(context.state.kv().totals().revision()));
+        context.emit(new Effect.KeysRestored(context.state().kv().totals().revision()));
         submissions.restored();
         databaseUpdates.restored();
-        if (context.raft.applied() > replayThrough) {
+        if (context.raft().applied() > replayThrough) {
             reportMissedEvents(eventsBefore);
         }
-        context.tableChanged();
+        context.changes().tableChanged();
     }
 
     /**
@@ -327,7 +348,7 @@ final class Replication {
      * right number.
      */
     private void reportMissedEvents(long number) {
-        List<Event> kept = context.state.events().after(number);
+        List<Event> kept = context.state().events().after(number);
         if (number == 0 && !kept.isEmpty()) {
             kept = kept.subList(kept.size() - 1, kept.size());
         }
@@ -343,7 +364,7 @@ final class Replication {
         linearReads.leaderChanged();
         keepAlives.leaderChanged();
         duties.runSoon();
-        context.changedNow();
+        context.changes().changedNow();
     }
 
     /** Requests a snapshot for a client. */
@@ -356,12 +377,12 @@ final class Replication {
         if (!snapshotSchedule.isDue()) {
             return;
         }
-        Optional<SnapshotMeta> meta = raft.snapshotMeta(context.raft.applied());
+        Optional<SnapshotMeta> meta = raft.snapshotMeta(context.raft().applied());
         if (meta.isPresent()) {
             snapshotSchedule.started(meta.get().index());
-            context.emit(new Effect.SaveSnapshot(meta.get(), context.state.capture()));
+            context.emit(new Effect.SaveSnapshot(meta.get(), context.state().capture()));
         } else {
-            snapshotSchedule.notNeeded(context.raft.applied());
+            snapshotSchedule.notNeeded(context.raft().applied());
         }
     }
 
@@ -371,10 +392,10 @@ final class Replication {
             return;
         }
         snapshotSchedule.saved(meta.index());
-        problems.snapshotFailed(Optional.empty());
-        context.changed();
+        snapshotFailure = Optional.empty();
+        context.changes().changed();
         trimmableIndex = Math.max(trimmableIndex, meta.index());
-        context.raft(new RaftInput.SnapshotSaved(meta));
+        context.outbox().toRaft(new RaftInput.SnapshotSaved(meta));
         trim();
     }
 

@@ -27,10 +27,10 @@ final class ReturnedObservers {
 
     /** Records which nodes the log has offline. Every node does this, because it may become the leader. */
     void update() {
-        long now = context.now.nanos();
+        long now = context.nanos();
         offlineNanos.values().removeIf(last -> now - last > RECONNECT_NANOS);
-        for (NodeId node : context.liveness.nodes()) {
-            if (context.state
+        for (NodeId node : context.liveness().nodes()) {
+            if (context.state()
                     .nodeCondition(node)
                     .filter(each -> each.state() == NodeState.OFFLINE)
                     .isPresent()) {

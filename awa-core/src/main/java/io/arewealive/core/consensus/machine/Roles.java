@@ -11,22 +11,22 @@ final class Roles {
     private Roles() {}
 
     static Role of(MachineContext context, NodeId id) {
-        boolean votes = context.raft.membership().isVoter(id);
-        if (votes && context.raft.leader().filter(id::equals).isPresent()) {
+        boolean votes = context.raft().membership().isVoter(id);
+        if (votes && context.raft().leader().filter(id::equals).isPresent()) {
             return Role.LEADER;
         }
         if (votes) {
             return isWitness(context, id) ? Role.WITNESS : Role.VOTER;
         }
         boolean takesPart = id.equals(context.self())
-                ? context.inCluster
-                : context.facts.containsKey(id) || context.liveness.isOnline(id);
+                ? context.member().inCluster()
+                : context.peers().factsOf(id).isPresent() || context.liveness().isOnline(id);
         return takesPart ? Role.OBSERVER : Role.NONE;
     }
 
     /** Returns whether a node keeps its vote while it is stopped, because it is expected to return. */
     static boolean keepsVote(MachineContext context, NodeId id) {
-        return context.state
+        return context.state()
                 .table()
                 .find(id)
                 .filter(node ->
@@ -37,7 +37,7 @@ final class Roles {
     /** Returns whether the node is a witness: it may vote, but runs no work. */
     static boolean isWitness(MachineContext context, NodeId id) {
         return id.equals(context.self())
-                ? context.setup.self().witness()
-                : context.state.table().find(id).filter(Node::witness).isPresent();
+                ? context.setup().self().witness()
+                : context.state().table().find(id).filter(Node::witness).isPresent();
     }
 }

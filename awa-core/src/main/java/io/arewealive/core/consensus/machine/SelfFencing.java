@@ -21,7 +21,7 @@ final class SelfFencing {
 
     SelfFencing(MachineContext context) {
         this.context = context;
-        this.renewedNanos = context.now.nanos();
+        this.renewedNanos = context.nanos();
     }
 
     /** Records that the database has confirmed a renewal that was sent at this time. */
@@ -31,25 +31,25 @@ final class SelfFencing {
                 .anyMatch(entry -> !entry.quorum()
                         && entry.hasData()
                         && !entry.node().equals(context.self())
-                        && context.state.table().find(entry.node()).isEmpty());
+                        && context.state().table().find(entry.node()).isEmpty());
         knownSinceNanos.clear();
-        context.liveness.peers().forEach(peer -> knownSinceNanos.put(peer.id(), sentNanos));
+        context.liveness().peers().forEach(peer -> knownSinceNanos.put(peer.id(), sentNanos));
     }
 
     boolean isRequired(Duration timeout) {
-        long oldest = context.now.nanos() - timeout.toNanos() / 2;
+        long oldest = context.nanos() - timeout.toNanos() / 2;
         return renewedNanos - oldest < 0
                 && (hasUnmonitoredNode
-                        || context.liveness.peers().stream()
+                        || context.liveness().peers().stream()
                                 .anyMatch(peer ->
                                         peer.state() != NodeState.LEFT && lastContactNanos(peer.id()) - oldest < 0));
     }
 
     /** Returns when a node has last received a message of this one. Only its reply proves that. */
     private long lastContactNanos(NodeId node) {
-        MachineContext.RoundTrip roundTrip = context.roundTrips.get(node);
-        return roundTrip != null
-                ? roundTrip.sentNanos()
-                : knownSinceNanos.computeIfAbsent(node, joined -> context.now.nanos());
+        return context.peers()
+                .roundTripTo(node)
+                .map(RoundTrip::sentNanos)
+                .orElseGet(() -> knownSinceNanos.computeIfAbsent(node, joined -> context.nanos()));
     }
 }

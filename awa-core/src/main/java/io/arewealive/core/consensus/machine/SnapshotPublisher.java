@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Publishes the snapshot that other threads read. Called from the node's loop only. */
-final class SnapshotPublisher {
+final class SnapshotPublisher implements MachinePart {
 
     /** The publication interval for changes that are not urgent. */
     private static final long INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
@@ -24,35 +24,38 @@ final class SnapshotPublisher {
     SnapshotPublisher(MachineContext context, StatusBuilder statusBuilder) {
         this.context = context;
         this.rows = new StatusRows(context, statusBuilder);
-        this.publishedNanos = context.now.nanos() - MAX_AGE_NANOS;
+        this.publishedNanos = context.nanos() - MAX_AGE_NANOS;
     }
 
-    long deadlineNanos() {
-        return publishedNanos + (context.changes.isPresent() ? INTERVAL_NANOS : MAX_AGE_NANOS);
+    @Override
+    public long deferrableDeadlineNanos() {
+        return publishedNanos + (context.changes().isPresent() ? INTERVAL_NANOS : MAX_AGE_NANOS);
     }
 
     void tick() {
-        if (!context.changes.isUrgent() && deadlineNanos() - context.now.nanos() > 0) {
+        if (!context.changes().isUrgent() && deferrableDeadlineNanos() - context.nanos() > 0) {
             return;
         }
-        StatusRows.Result result = rows.update(context.changes);
-        publishedNanos = context.now.nanos();
-        context.changes.clear();
-        context.emitFirst(new Effect.Publish(snapshot(result.status(), result.log())));
+        StatusRows.Result result = rows.update(context.changes());
+        publishedNanos = context.nanos();
+        context.changes().clear();
+        context.outbox().emitFirst(new Effect.Publish(snapshot(result.status(), result.log())));
     }
 
     private NodeSnapshot snapshot(ClusterStatus status, NodeSnapshot.LogSummary log) {
         boolean joined = context.isSynced() && context.isInTable();
         return new NodeSnapshot(
                 status,
-                context.state.table().view(),
-                context.state.replicatedSettings().values(),
+                context.state().table().view(),
+                context.state().replicatedSettings().values(),
                 joined,
-                context.refusal,
-                context.state.events().lastNumber(),
-                context.localEvents.last(),
+                context.member().refusal(),
+                context.state().events().lastNumber(),
+                context.localEvents().last(),
                 new NodeSnapshot.Keys(
-                        context.state.kv(), context.state.replicatedSettings().kvMaxBytes(), context.freshness),
+                        context.state().kv(),
+                        context.state().replicatedSettings().kvMaxBytes(),
+                        context.freshness()),
                 log,
                 packageHosts(),
                 publishedNanos);
@@ -60,9 +63,11 @@ final class SnapshotPublisher {
 
     private Map<NodeId, Long> packageHosts() {
         Map<NodeId, Long> hosts = new HashMap<>();
-        if (context.setup.runsPackages()) { // no other node needs them
-            context.facts.forEach(
-                    (node, facts) -> facts.platform().packageHost().ifPresent(each -> hosts.put(node, each)));
+        if (context.setup().runsPackages()) { // no other node needs them
+            context.peers()
+                    .reports()
+                    .forEach(report ->
+                            report.facts().platform().packageHost().ifPresent(each -> hosts.put(report.node(), each)));
         }
         return hosts;
     }

@@ -60,10 +60,10 @@ final class SnapshotSchedule {
             return true;
         }
         if (retryNanos.isPresent()) {
-            return retryNanos.getAsLong() - context.now.nanos() <= 0;
+            return retryNanos.getAsLong() - context.nanos() <= 0;
         }
-        var period = context.setup.snapshots();
-        return context.raft.applied() - lastIndex >= period.entries() || bytes >= period.bytes();
+        var period = context.setup().snapshots();
+        return context.raft().applied() - lastIndex >= period.entries() || bytes >= period.bytes();
     }
 
     /** A snapshot is being written. */
@@ -96,7 +96,7 @@ final class SnapshotSchedule {
 
     void failed(String reason) {
         writing = false;
-        retryNanos = OptionalLong.of(context.now.nanos() + RETRY_NANOS);
+        retryNanos = OptionalLong.of(context.nanos() + RETRY_NANOS);
         served.forEach(token -> reply(token, reason));
         served.clear();
     }

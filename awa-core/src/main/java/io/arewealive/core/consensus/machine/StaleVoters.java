@@ -1,6 +1,8 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.base.wire.WireException;
+import io.arewealive.core.consensus.nodetable.NodeTableState;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Incarnation;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
@@ -15,9 +17,9 @@ import io.arewealive.event.EventType;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Severity;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Excludes voters that have returned with an older copy of their data directory. They have forgotten their votes and acknowledgements, so they
@@ -28,7 +30,7 @@ import java.util.Optional;
  * node compares with what it received itself and with what leaders recorded in the log, committed or not: each start of a voter immediately, and
  * its progress at most a second later. Called from the node's loop only.
  */
-final class StaleVoters {
+final class StaleVoters implements MachinePart {
 
     /** How long messages of a process that has ended may still arrive after those of its successor. */
     private static final long OVERTAKEN_NANOS = Duration.ofSeconds(2).toNanos();
@@ -40,11 +42,16 @@ final class StaleVoters {
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
-    private final Map<NodeId, NodeProgress> received = new HashMap<>();
-    private final Map<NodeId, KnownStart> newestStarts = new HashMap<>();
-    private final Map<NodeId, Long> outdatedStarts = new HashMap<>();
-    private final Map<NodeId, Long> nextAskNanos = new HashMap<>();
-    private final Map<NodeId, Long> nextReportNanos = new HashMap<>();
+    private final Map<NodeId, Evidence> evidence = BoundedMap.leastRecentlyUsed(NodeTableState.MAX_NODES);
+
+    /** What this node has received from another one, and when it last asked and notified it. */
+    private static final class Evidence {
+        private NodeProgress received = NodeProgress.NONE;
+        private Optional<KnownStart> newestStart = Optional.empty();
+        private OptionalLong outdatedStart = OptionalLong.empty();
+        private OptionalLong askedNanos = OptionalLong.empty();
+        private OptionalLong reportedNanos = OptionalLong.empty();
+    }
 
     /** The newest known start of a node, and when this node learned of it. */
     private record KnownStart(long incarnation, long nanos) {}
@@ -61,33 +68,33 @@ final class StaleVoters {
     private void restore(Entry entry) {
         try {
             if (Envelope.decode(entry.payload()).command() instanceof Command.RecordProgress it) {
-                received.merge(it.node(), new NodeProgress(it.incarnation(), it.applied()), NodeProgress::merge);
+                Evidence known = of(it.node());
+                known.received = known.received.merge(new NodeProgress(it.incarnation(), it.applied()));
             }
         } catch (WireException e) {
             // written by a newer version; this is handled when the entry is committed
         }
     }
 
-    /** A new epoch has begun, with an empty log. */
-    void resetForEpoch() {
-        received.clear();
-        newestStarts.clear();
-        outdatedStarts.clear();
+    @Override
+    public void resetForEpoch() {
+        evidence.clear();
     }
 
     /** Returns the progress of a node as reported to this one. A leader also counts acknowledged entries. */
     NodeProgress received(NodeId node) {
-        NodeProgress said = received.getOrDefault(node, NodeProgress.NONE);
-        long acknowledged = context.raft.position(node).orElse(0);
-        return said.merge(new NodeProgress(0, Math.min(acknowledged, context.raft.applied())));
+        NodeProgress said = of(node).received;
+        long acknowledged = context.raft().position(node).orElse(0);
+        return said.merge(
+                new NodeProgress(0, Math.min(acknowledged, context.raft().applied())));
     }
 
     private NodeProgress lastKnown(NodeId node) {
-        return received(node).merge(context.state.progress(node));
+        return received(node).merge(context.state().progress(node));
     }
 
     private boolean isVoter(NodeId node) {
-        return context.raft.membership().isVoter(node);
+        return context.raft().membership().isVoter(node);
     }
 
     /** Returns whether Raft messages of this node are accepted. */
@@ -107,7 +114,8 @@ final class StaleVoters {
 
     /** Asks a node for the starts that it knows of, which heartbeats do not contain. */
     private void askForStarts(NodeId node) {
-        if (isDue(nextAskNanos, node, ASK_INTERVAL_NANOS)) {
+        if (hasElapsed(of(node).askedNanos, ASK_INTERVAL_NANOS)) {
+            of(node).askedNanos = OptionalLong.of(context.nanos());
             statusPolling.askForStarts(node);
         }
     }
@@ -140,9 +148,9 @@ final class StaleVoters {
             before = received(from);
         }
         if (incarnation != received(from).incarnation()) {
-            newestStarts.put(from, new KnownStart(incarnation, context.now.nanos()));
+            of(from).newestStart = Optional.of(new KnownStart(incarnation, context.nanos()));
         }
-        received.put(from, before.merge(new NodeProgress(incarnation, facts.applied())));
+        of(from).received = before.merge(new NodeProgress(incarnation, facts.applied()));
         return true;
     }
 
@@ -152,13 +160,13 @@ final class StaleVoters {
     }
 
     private boolean isOutdated(NodeId from, long incarnation) {
-        return outdatedStarts.getOrDefault(from, -1L) == incarnation;
+        return of(from).outdatedStart.equals(OptionalLong.of(incarnation));
     }
 
     /** Returns whether a start of the node is known that is missing in its own history. */
     private boolean isStartUnknown(NodeId from, IncarnationHistory starts) {
         if (!starts.contradicts(received(from).incarnation())
-                && !starts.contradicts(context.state.progress(from).incarnation())) {
+                && !starts.contradicts(context.state().progress(from).incarnation())) {
             return false;
         }
         if (!isJustStarted(from)) {
@@ -173,11 +181,11 @@ final class StaleVoters {
 
     /** Returns whether messages of the previous process of a node may still arrive. The log can report its successor before they do. */
     private boolean isJustStarted(NodeId from) {
-        long now = context.now.nanos();
+        long now = context.nanos();
         long newest = lastKnown(from).incarnation();
-        KnownStart known = newestStarts.get(from);
+        KnownStart known = of(from).newestStart.orElse(null);
         if (known == null || known.incarnation() != newest) {
-            newestStarts.put(from, new KnownStart(newest, now));
+            of(from).newestStart = Optional.of(new KnownStart(newest, now));
             return true;
         }
         return now - known.nanos() <= OVERTAKEN_NANOS;
@@ -188,7 +196,7 @@ final class StaleVoters {
         long applied = lastKnown(from).applied();
         boolean isShort = isRestarted(from, incarnation) && facts.last() < applied;
         if (isShort || isOutdated(from, incarnation)) {
-            outdatedStarts.put(from, incarnation);
+            of(from).outdatedStart = OptionalLong.of(incarnation);
             report(
                     from,
                     "its log ends at index " + facts.last() + ", and it had applied " + applied
@@ -199,25 +207,24 @@ final class StaleVoters {
     }
 
     private void report(NodeId from, String reason) {
-        if (!isDue(nextReportNanos, from, REPEAT_NANOS)) {
+        if (!hasElapsed(of(from).reportedNanos, REPEAT_NANOS)) {
             return;
         }
+        of(from).reportedNanos = OptionalLong.of(context.nanos());
         String name = context.nameOf(from);
         String message = "the data directory of " + name + " is an older copy: " + reason
                 + ". It lacks votes and acknowledgements given since, so it is excluded. Start it with an empty data directory, --name "
                 + name + " and --replace (awa.node.replace=true); it then fetches everything from the others";
-        context.localEvents.add(EventType.DEGRADED, Severity.CRITICAL, name, message, Map.of("problem", reason));
+        context.localEvents().add(EventType.DEGRADED, Severity.CRITICAL, name, message, Map.of("problem", reason));
         context.emit(new Effect.Send(
-                from, new Message.JoinReply(context.state.clusterId(), Message.JoinResult.OLD, message)));
+                from, new Message.JoinReply(context.state().clusterId(), Message.JoinResult.OLD, message)));
     }
 
-    private boolean isDue(Map<NodeId, Long> nextByNode, NodeId node, long pauseNanos) {
-        long now = context.now.nanos();
-        Long next = nextByNode.get(node);
-        if (next != null && next - now > 0) {
-            return false;
-        }
-        nextByNode.put(node, now + pauseNanos);
-        return true;
+    private boolean hasElapsed(OptionalLong sinceNanos, long nanos) {
+        return sinceNanos.isEmpty() || context.nanos() - sinceNanos.getAsLong() >= nanos;
+    }
+
+    private Evidence of(NodeId node) {
+        return evidence.computeIfAbsent(node, first -> new Evidence());
     }
 }

@@ -23,39 +23,50 @@ final class StatusBuilder {
     private final MachineContext context;
     private final Quorum quorum;
     private final StatusProblems problems;
+    private final NodePresence presence;
+    private final LargeClusterMonitoring largeCluster;
     private final long startedMillis;
     private long highestReportedVersion;
 
-    StatusBuilder(MachineContext context, Quorum quorum, StatusProblems problems) {
+    StatusBuilder(
+            MachineContext context,
+            Quorum quorum,
+            StatusProblems problems,
+            NodePresence presence,
+            LargeClusterMonitoring largeCluster) {
         this.context = context;
         this.quorum = quorum;
         this.problems = problems;
-        this.startedMillis = context.now.wallMillis();
+        this.presence = presence;
+        this.largeCluster = largeCluster;
+        this.startedMillis = context.wallMillis();
     }
 
     ClusterStatus build() {
         findHighestVersion();
         List<NodeStatus> nodes =
-                context.state.table().view().nodes().stream().map(this::row).toList();
+                context.state().table().view().nodes().stream().map(this::row).toList();
         return status(nodes, nodes);
     }
 
     /** Determines the highest version of the table that any node reports. */
     void findHighestVersion() {
-        highestReportedVersion = 0;
-        raiseHighestVersion(context.facts.keySet());
+        highestReportedVersion = context.peers().reports().stream()
+                .mapToLong(report -> report.facts().version())
+                .max()
+                .orElse(0);
     }
 
     /** Updates that version after the facts of these nodes may have changed. */
     void raiseHighestVersion(Set<NodeId> nodes) {
         for (NodeId node : nodes) {
-            NodeFacts facts = context.facts.get(node);
-            highestReportedVersion = Math.max(highestReportedVersion, facts == null ? 0 : facts.version());
+            long version = context.peers().factsOf(node).map(NodeFacts::version).orElse(0L);
+            highestReportedVersion = Math.max(highestReportedVersion, version);
         }
     }
 
     NodeStatus row(Node node) {
-        long highest = Math.max(highestReportedVersion, context.state.table().version());
+        long highest = Math.max(highestReportedVersion, context.state().table().version());
         return node.id().equals(context.self()) ? ownStatus(node, highest) : statusOf(node, highest);
     }
 
@@ -65,36 +76,36 @@ final class StatusBuilder {
      * @param examined the rows that may have problems
      */
     ClusterStatus status(List<NodeStatus> nodes, List<NodeStatus> examined) {
-        var table = context.state.table().view();
+        var table = context.state().table().view();
         return new ClusterStatus(
-                context.setup.cluster(),
-                Instant.ofEpochMilli(context.now.wallMillis()),
-                context.state
+                context.setup().cluster(),
+                Instant.ofEpochMilli(context.wallMillis()),
+                context.state()
                         .table()
                         .find(context.self())
                         .map(Node::name)
-                        .orElse(context.setup.self().name()),
+                        .orElse(context.setup().self().name()),
                 context.self(),
                 table.version(),
                 table.hash(),
                 context.isSynced(),
                 quorum.isPresent(),
-                context.raft.leader().map(context::nameOf),
-                context.raft.term(),
-                context.epoch.number(),
-                context.raft.membership().voters().stream()
+                context.raft().leader().map(context::nameOf),
+                context.raft().term(),
+                context.epoch().number(),
+                context.raft().membership().voters().stream()
                         .map(context::nameOf)
                         .sorted()
                         .toList(),
-                context.setup.security(),
+                context.setup().security(),
                 nodes,
                 problems.find(examined));
     }
 
     private NodeStatus ownStatus(Node node, long highest) {
-        long version = context.state.table().version();
-        boolean paused =
-                context.recentPauseNanos() > context.tuning.liveness().suspect().toNanos();
+        long version = context.state().table().version();
+        boolean paused = context.clock().recentPauseNanos()
+                > context.tuning().liveness().suspect().toNanos();
         return new NodeStatus(
                 node.id(),
                 node.name(),
@@ -107,27 +118,27 @@ final class StatusBuilder {
                 OptionalLong.of(highest - version),
                 OptionalDouble.of(0),
                 OptionalDouble.of(0),
-                Optional.of(Instant.ofEpochMilli(context.now.wallMillis())),
+                Optional.of(Instant.ofEpochMilli(context.wallMillis())),
                 since(node.id(), NodeState.ONLINE, startedMillis),
-                OptionalLong.of((context.now.nanos() - context.startedNanos) / 1_000_000_000),
-                Optional.of(context.setup.software()),
+                OptionalLong.of(context.clock().uptimeNanos() / 1_000_000_000),
+                Optional.of(context.setup().software()),
                 OptionalLong.of(Protocol.VERSION),
                 context.maintenance(node.id()),
-                paused ? pausedFor(context.recentPauseNanos() / 1_000_000) : "",
+                paused ? pausedFor(context.clock().recentPauseNanos() / 1_000_000) : "",
                 Platform.CURRENT.java());
     }
 
     private NodeStatus statusOf(Node node, long highest) {
         NodeId id = node.id();
-        Optional<Peer> peer = context.liveness.peer(id);
+        Optional<Peer> peer = context.liveness().peer(id);
         NodeState state = peer.map(Peer::state).orElse(NodeState.UNKNOWN);
-        Optional<NodeFacts> facts = Optional.ofNullable(context.facts.get(id));
-        boolean isDistant = !context.liveness.isMonitored(id);
-        Optional<MachineContext.RoundTrip> reach =
-                peer.filter(Peer::isExpected).map(expected -> context.roundTrips.get(id));
+        Optional<NodeFacts> facts = context.peers().factsOf(id);
+        boolean isDistant = !context.liveness().isMonitored(id);
+        Optional<RoundTrip> reach = peer.filter(Peer::isExpected)
+                .flatMap(expected -> context.peers().roundTripTo(id));
         OptionalLong version = optional(facts.map(NodeFacts::version));
-        Optional<MachineContext.FactsReceipt> receipt = Optional.ofNullable(context.factsReceipts.get(id));
-        long factsAgeMillis = receipt.map(each -> (context.now.nanos() - each.atNanos()) / 1_000_000)
+        Optional<PeerFacts.Report> receipt = context.peers().reportOf(id);
+        long factsAgeMillis = receipt.map(each -> (context.nanos() - each.atNanos()) / 1_000_000)
                 .orElse(0L);
         Optional<Source> source = isDistant && state != NodeState.UNKNOWN ? sourceOf(id) : Optional.empty();
         return new NodeStatus(
@@ -141,10 +152,13 @@ final class StatusBuilder {
                 version,
                 optional(
                         isDistant
-                                ? receipt.map(MachineContext.FactsReceipt::lag)
+                                ? receipt.map(PeerFacts.Report::lag)
                                 : facts.map(f -> Math.max(0, highest - f.version()))),
                 reach.map(r -> OptionalDouble.of(r.latencyMillis())).orElseGet(OptionalDouble::empty),
-                reach.map(r -> OptionalDouble.of(isDistant ? r.clockOffsetMillis() : r.clockOffsetAt(context.now)))
+                reach.map(r -> OptionalDouble.of(
+                                isDistant
+                                        ? r.clockOffsetMillis()
+                                        : r.clockOffsetAt(context.clock().now())))
                         .orElseGet(OptionalDouble::empty),
                 peer.filter(p -> p.lastHeartbeatMillis() > 0).map(p -> Instant.ofEpochMilli(p.lastHeartbeatMillis())),
                 since(id, state, peer.map(Peer::sinceMillis).orElse(startedMillis)),
@@ -164,14 +178,17 @@ final class StatusBuilder {
     private record Source(NodeId node, Optional<Instant> time) {}
 
     private Optional<Source> sourceOf(NodeId id) {
-        return Optional.ofNullable(context.relayedObservations.get(id))
+        return largeCluster
+                .relayedObservation(id)
                 .map(relayed -> new Source(
                         relayed.observer(),
                         Optional.of(relayed.stamp())
                                 .filter(stamp -> stamp != ObservationRelay.FORMER)
                                 .map(Instant::ofEpochMilli)))
-                .or(() -> context.leaderContact.map(contact ->
-                        new Source(contact.leader(), Optional.of(Instant.ofEpochMilli(contact.wallMillis())))));
+                .or(() -> context.member()
+                        .leaderContact()
+                        .map(contact ->
+                                new Source(contact.leader(), Optional.of(Instant.ofEpochMilli(contact.wallMillis())))));
     }
 
     /**
@@ -179,8 +196,8 @@ final class StatusBuilder {
      * observed it.
      */
     private Instant since(NodeId id, NodeState state, long sawMillis) {
-        boolean mayDiffer = !context.caughtUp || context.changedWithoutQuorum.contains(id);
-        return Instant.ofEpochMilli(context.state
+        boolean mayDiffer = !context.member().isCaughtUp() || presence.hasChangedWithoutQuorum(id);
+        return Instant.ofEpochMilli(context.state()
                 .nodeCondition(id)
                 .filter(standing -> standing.state() == state && !mayDiffer)
                 .map(NodeCondition::sinceMillis)
@@ -188,7 +205,7 @@ final class StatusBuilder {
     }
 
     private String withFlapping(NodeId id, String reason) {
-        if (!context.state.failureDecisions().alarms().isFlapping(id)) {
+        if (!context.state().failureDecisions().alarms().isFlapping(id)) {
             return reason;
         }
         return reason.isEmpty() ? "flapping" : reason + ", flapping";
@@ -200,7 +217,7 @@ final class StatusBuilder {
         }
         if (state == NodeState.ONLINE) {
             return facts.filter(f -> f.pausedMillis()
-                            > context.tuning.liveness().suspect().toMillis())
+                            > context.tuning().liveness().suspect().toMillis())
                     .map(f -> pausedFor(f.pausedMillis()))
                     .orElse("");
         }
@@ -208,7 +225,7 @@ final class StatusBuilder {
     }
 
     private String failureDecision(NodeId id) {
-        return context.state
+        return context.state()
                 .nodeCondition(id)
                 .filter(standing -> standing.state() != NodeState.ONLINE && !context.isLeader())
                 .map(standing ->

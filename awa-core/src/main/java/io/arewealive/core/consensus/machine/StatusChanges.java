@@ -13,11 +13,36 @@ final class StatusChanges {
     private boolean affectsAllRows = true;
     private boolean isPresent = true;
     private boolean isUrgent = true;
+    private boolean isTableEdited;
 
     /** Records a change that may affect the row of any node. */
-    void addAllRows() {
+    void changed() {
         isPresent = true;
         affectsAllRows = true;
+    }
+
+    /** Records the same, for publication in this step. */
+    void changedNow() {
+        changed();
+        hurry();
+    }
+
+    /** Requests publication in this step and an update of the monitored nodes after rows of the node table were edited. */
+    void tableEdited() {
+        hurry();
+        isTableEdited = true;
+    }
+
+    /** Requests the same after a change that may affect any node. */
+    void tableChanged() {
+        changed();
+        tableEdited();
+    }
+
+    boolean takeTableChanged() {
+        boolean taken = isTableEdited;
+        isTableEdited = false;
+        return taken;
     }
 
     /** Records a change that affects the rows of these nodes, which may be none, and anything outside the rows. */

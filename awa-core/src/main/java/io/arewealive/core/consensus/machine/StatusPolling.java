@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * that latency and clock offset are available.
  * Called from the node's loop only.
  */
-final class StatusPolling {
+final class StatusPolling implements MachinePart {
 
     static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
@@ -60,14 +60,14 @@ final class StatusPolling {
         this.context = context;
         this.schedule = new PingSchedule(context);
         this.distant = new DistantMeasurements(context);
-        this.nextProbeNanos = context.now.nanos();
+        this.nextProbeNanos = context.nanos();
     }
 
     /** Requests the status of other nodes for a client. */
     void askAll(long token, long timeoutNanos) {
         Set<NodeId> open = new HashSet<>();
-        boolean asksAll = context.liveness.in(NodeState.ONLINE).size() < MAX_ASKED_FOR_STATUS;
-        context.liveness.peers().stream()
+        boolean asksAll = context.liveness().in(NodeState.ONLINE).size() < MAX_ASKED_FOR_STATUS;
+        context.liveness().peers().stream()
                 .filter(peer -> asksAll || isAlwaysAsked(peer))
                 .forEach(peer -> {
                     ask(peer.id());
@@ -75,13 +75,13 @@ final class StatusPolling {
                         open.add(peer.id());
                     }
                 });
-        long now = context.now.nanos();
-        rounds.add(new Round(token, now, now + timeoutNanos, context.totalDelayNanos(), open));
+        long now = context.nanos();
+        rounds.add(new Round(token, now, now + timeoutNanos, context.clock().totalDelayNanos(), open));
     }
 
     private boolean isAlwaysAsked(Peer peer) {
-        return context.liveness.isMonitored(peer.id())
-                || context.raft.membership().isVoter(peer.id());
+        return context.liveness().isMonitored(peer.id())
+                || context.raft().membership().isVoter(peer.id());
     }
 
     void ask(NodeId node) {
@@ -94,14 +94,14 @@ final class StatusPolling {
     }
 
     private void ask(NodeId node, long question) {
-        requests.put(question, new Request(node, context.now.nanos()));
+        requests.put(question, new Request(node, context.nanos()));
         context.send(node, new Message.Ping(question));
     }
 
     /** Returns this node's reply to a status request. */
     Message.PingReply answer(Message.Ping ask) {
         return new Message.PingReply(
-                ask.number(), ownFacts(), Optional.of(context.setup.starts()).filter(starts -> ask.number() < 0));
+                ask.number(), ownFacts(), Optional.of(context.setup().starts()).filter(starts -> ask.number() < 0));
     }
 
     void answered(NodeId from, Message.PingReply answer) {
@@ -110,15 +110,16 @@ final class StatusPolling {
             return;
         }
         requests.remove(answer.number());
-        double latency = (context.now.nanos() - question.sentNanos()) / 1e6;
-        double offset = answer.facts().wallMillis() - (context.now.wallMillis() - latency / 2);
-        context.roundTrips.put(
-                from,
-                new MachineContext.RoundTrip(
-                        latency,
-                        Math.abs(offset) <= latency / 2 + 1 ? 0 : offset,
-                        question.sentNanos(),
-                        answer.facts().wallMillis()));
+        double latency = (context.nanos() - question.sentNanos()) / 1e6;
+        double offset = answer.facts().wallMillis() - (context.wallMillis() - latency / 2);
+        context.peers()
+                .measured(
+                        from,
+                        new RoundTrip(
+                                latency,
+                                Math.abs(offset) <= latency / 2 + 1 ? 0 : offset,
+                                question.sentNanos(),
+                                answer.facts().wallMillis()));
         rounds.forEach(round -> round.awaited().remove(from));
     }
 
@@ -128,21 +129,21 @@ final class StatusPolling {
         rounds.removeIf(round -> {
             round.awaited()
                     .removeIf(id ->
-                            context.liveness.peer(id).filter(Peer::isExpected).isEmpty());
+                            context.liveness().peer(id).filter(Peer::isExpected).isEmpty());
             return isOver(round, transitions) && done.add(round.token());
         });
         return done;
     }
 
     private boolean isOver(Round round, Consumer<Transition> transitions) {
-        long now = context.now.nanos();
+        long now = context.nanos();
         if (round.awaited().isEmpty()) {
             return true;
         }
         if (round.deadlineNanos() - now > 0) {
             return false;
         }
-        if (round.wasListening(now, context.totalDelayNanos())) {
+        if (round.wasListening(now, context.clock().totalDelayNanos())) {
             markUnreachable(round, transitions);
             return true;
         }
@@ -151,36 +152,42 @@ final class StatusPolling {
 
     /** Declares nodes unreachable that did not reply, if the request lasted at least as long as their detection currently takes. */
     private void markUnreachable(Round round, Consumer<Transition> transitions) {
-        long elapsed = context.now.nanos() - round.beginNanos();
-        if (elapsed >= context.tuning.liveness().detection().toNanos() + context.liveness.backoffNanos()) {
+        long elapsed = context.nanos() - round.beginNanos();
+        if (elapsed
+                >= context.tuning().liveness().detection().toNanos()
+                        + context.liveness().backoffNanos()) {
             round.awaited()
-                    .forEach(id -> context.liveness.unanswered(id, context.now).ifPresent(transitions));
+                    .forEach(id -> context.liveness()
+                            .unanswered(id, context.clock().now())
+                            .ifPresent(transitions));
         }
     }
 
     void tick() {
-        if (nextProbeNanos - context.now.nanos() > 0) {
+        if (nextProbeNanos - context.nanos() > 0) {
             return;
         }
-        nextProbeNanos = context.now.nanos() + PROBE_INTERVAL_NANOS;
-        requests.values().removeIf(question -> context.now.nanos() - question.sentNanos() > RETENTION_NANOS);
-        List<NodeId> probed = context.liveness.monitoredPeers().stream()
+        nextProbeNanos = context.nanos() + PROBE_INTERVAL_NANOS;
+        requests.values().removeIf(question -> context.nanos() - question.sentNanos() > RETENTION_NANOS);
+        List<NodeId> probed = context.liveness().monitoredPeers().stream()
                 .filter(peer -> peer.state() == NodeState.ONLINE
-                        || (context.isLargeCluster && context.view.contains(peer.id())))
+                        || (context.topology().isLargeCluster()
+                                && context.topology().view().contains(peer.id())))
                 .map(Peer::id)
                 .toList();
         NodeFacts own = ownFacts();
-        if (!context.isLargeCluster && schedule.hasNews(own)) {
+        if (!context.topology().isLargeCluster() && schedule.hasNews(own)) {
             probed.forEach(node -> context.send(node, new Message.Heartbeat(own)));
         }
         if (schedule.takeTurn(own)) {
-            turns.take(probed, context.isLargeCluster ? probed.size() : MAX_PROBES)
+            turns.take(probed, context.topology().isLargeCluster() ? probed.size() : MAX_PROBES)
                     .forEach(this::ask);
         }
         distant.takeTurn().forEach(node -> ask(node, Message.Ping.FIRST_MEASUREMENT + ++lastRequest));
     }
 
-    long deadlineNanos() {
+    @Override
+    public long deadlineNanos() {
         long deadline = Long.MAX_VALUE;
         for (Round round : rounds) {
             deadline = Math.min(deadline, nextPoll(round));
@@ -189,34 +196,35 @@ final class StatusPolling {
     }
 
     /** Returns when the next periodic requests are due. */
-    long nextProbeNanos() {
+    @Override
+    public long deferrableDeadlineNanos() {
         return nextProbeNanos;
     }
 
     private long nextPoll(Round round) {
-        boolean overdue = round.deadlineNanos() - context.now.nanos() <= 0;
-        return overdue ? context.now.nanos() + POLL_NANOS : round.deadlineNanos();
+        boolean overdue = round.deadlineNanos() - context.nanos() <= 0;
+        return overdue ? context.nanos() + POLL_NANOS : round.deadlineNanos();
     }
 
     /** Returns the facts that this node reports about itself. */
     NodeFacts ownFacts() {
-        var table = context.state.table();
+        var table = context.state().table();
         return new NodeFacts(
                 table.version(),
                 table.view().hash(),
-                context.raft.applied(),
-                context.raft.lastIndex(),
-                context.raft.term(),
+                context.raft().applied(),
+                context.raft().lastIndex(),
+                context.raft().term(),
                 Roles.of(context, context.self()),
                 context.isSynced(),
-                context.disk,
-                (context.now.nanos() - context.startedNanos) / 1_000_000,
-                context.recentPauseNanos() / 1_000_000,
-                context.setup.software(),
+                context.member().disk(),
+                context.clock().uptimeNanos() / 1_000_000,
+                context.clock().recentPauseNanos() / 1_000_000,
+                context.setup().software(),
                 Protocol.VERSION,
-                context.now.wallMillis(),
-                context.setup.storeRoom(),
-                context.tieBreaker,
-                context.setup.platform());
+                context.wallMillis(),
+                context.setup().storeRoom(),
+                context.member().tieBreaker(),
+                context.setup().platform());
     }
 }

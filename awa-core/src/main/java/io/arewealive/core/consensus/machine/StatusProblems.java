@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 final class StatusProblems {
 
     private static final String CHECK_THIS_NODE = "check this node first: see the problem reported for the network";
-    static final double CLOCK_OFFSET_MILLIS = 1_000;
+
     private static final int MAX_ELECTION_TIMEOUTS = 4;
     private static final long STARTUP_GRACE_NANOS = Duration.ofSeconds(3).toNanos();
 
@@ -40,9 +40,8 @@ final class StatusProblems {
     private final TwoNodeQuorum twoNodeQuorum;
     private final RedundancyReport redundancyReport;
     private final CapacityCheck capacityCheck;
-    private String logFailure = "";
-    private Optional<String> logConflict = Optional.empty();
-    private Optional<String> snapshotFailure = Optional.empty();
+    private final Replication replication;
+    private final KeyExpiry keyExpiry = new KeyExpiry();
 
     StatusProblems(
             MachineContext context,
@@ -50,6 +49,7 @@ final class StatusProblems {
             JoinStatus joinStatus,
             RefusedPeers refusedPeers,
             DatabaseUpdates databaseUpdates,
+            Replication replication,
             Epochs epochs,
             OwnRowUpdates ownRowUpdates,
             TwoNodeQuorum twoNodeQuorum) {
@@ -58,6 +58,7 @@ final class StatusProblems {
         this.joinStatus = joinStatus;
         this.refusedPeers = refusedPeers;
         this.databaseUpdates = databaseUpdates;
+        this.replication = replication;
         this.epochs = epochs;
         this.ownRowUpdates = ownRowUpdates;
         this.twoNodeQuorum = twoNodeQuorum;
@@ -65,22 +66,13 @@ final class StatusProblems {
         this.capacityCheck = new CapacityCheck(context);
     }
 
-    void logFailed(String reason) {
-        logFailure = reason;
-    }
-
-    /** Sets the reason why this node's log conflicts with the committed log of another node; empty if it does not. */
-    void setLogConflict(Optional<String> reason) {
-        logConflict = reason;
-    }
-
-    void snapshotFailed(Optional<String> reason) {
-        snapshotFailure = reason;
+    void keysExpireAt(Instant time) {
+        keyExpiry.setExpiry(time);
     }
 
     /** Records a refused message. Returns a line for the log if one is due. */
     Optional<String> refused(String from, String why) {
-        return refusedPeers.add(from, why, context.now.nanos());
+        return refusedPeers.add(from, why, context.nanos());
     }
 
     List<Problem> find(List<NodeStatus> nodes) {
@@ -99,11 +91,13 @@ final class StatusProblems {
 
     private void addLocalProblems(List<Problem> found) {
         addDiskProblems(found);
-        snapshotFailure.ifPresent(reason -> found.add(new Problem(
-                Severity.WARNING,
-                context.setup.self().name(),
-                "a snapshot cannot be written, so the log grows: " + reason,
-                "free space on the disk of the data directory; writing is retried automatically")));
+        replication
+                .snapshotFailure()
+                .ifPresent(reason -> found.add(new Problem(
+                        Severity.WARNING,
+                        context.setup().self().name(),
+                        "a snapshot cannot be written, so the log grows: " + reason,
+                        "free space on the disk of the data directory; writing is retried automatically")));
         databaseUpdates
                 .problem()
                 .ifPresent(reason -> found.add(new Problem(
@@ -113,19 +107,23 @@ final class StatusProblems {
                         "fix the cause, such as a full disk; writing is retried automatically")));
         ownRowUpdates
                 .refusal()
-                .or(() -> context.refusal)
+                .or(() -> context.member().refusal())
                 .ifPresent(
                         message -> found.add(
                                 new Problem(
                                         Severity.CRITICAL,
-                                        context.setup.self().name(),
+                                        context.setup().self().name(),
                                         "the cluster does not admit this node: " + message,
                                         "follow the instructions in the message, or first delete this node from the node table on another node")));
-        refusedPeers.problems(found, context.now.nanos(), ownMismatch().isPresent(), context.inCluster);
-        context.keyExpiry
-                .problem(context.setup.self().name(), Instant.ofEpochMilli(context.now.wallMillis()))
+        refusedPeers.problems(
+                found,
+                context.nanos(),
+                ownMismatch().isPresent(),
+                context.member().inCluster());
+        keyExpiry
+                .problem(context.setup().self().name(), Instant.ofEpochMilli(context.wallMillis()))
                 .ifPresent(found::add);
-        if ("insecure".equals(context.setup.security())) {
+        if ("insecure".equals(context.setup().security())) {
             found.add(new Problem(
                     Severity.WARNING,
                     "cluster",
@@ -135,18 +133,19 @@ final class StatusProblems {
     }
 
     private void addDiskProblems(List<Problem> found) {
-        String name = context.setup.self().name();
-        switch (context.disk) {
+        String name = context.setup().self().name();
+        switch (context.member().disk()) {
             case WORKS -> {}
             case WAITS ->
                 found.add(new Problem(
                         Severity.CRITICAL,
                         name,
-                        "the log waits for its disk, this node takes no part in decisions: " + logFailure,
+                        "the log waits for its disk, this node takes no part in decisions: " + replication.logFailure(),
                         "free space on the disk of the data directory, or find out why it does not respond; this node then"
                                 + " continues automatically"));
             case FAILED ->
-                found.add(logConflict
+                found.add(replication
+                        .logConflict()
                         .map(reason -> new Problem(
                                 Severity.CRITICAL,
                                 name,
@@ -157,16 +156,17 @@ final class StatusProblems {
                         .orElseGet(() -> new Problem(
                                 Severity.CRITICAL,
                                 name,
-                                "the log cannot be written, this node takes no part in decisions: " + logFailure,
+                                "the log cannot be written, this node takes no part in decisions: "
+                                        + replication.logFailure(),
                                 "fix the cause that the message names, most likely the disk of the data directory, then restart"
                                         + " this node")));
         }
     }
 
     private void addClusterProblems(List<Problem> found) {
-        boolean early = !context.caughtUp && context.now.nanos() - context.startedNanos < STARTUP_GRACE_NANOS;
+        boolean early = !context.member().isCaughtUp() && context.clock().uptimeNanos() < STARTUP_GRACE_NANOS;
         joinStatus.problem().ifPresent(found::add);
-        if (!context.inCluster) {
+        if (!context.member().inCluster()) {
             return;
         }
         if (!early && joinStatus.isAlone() && expectsOthers()) {
@@ -176,7 +176,7 @@ final class StatusProblems {
                             "network",
                             "this node is alone: none of the addresses it knows answers",
                             "start the other nodes, or check the network between them and "
-                                    + context.setup.self().address())));
+                                    + context.setup().self().address())));
         }
         if (!quorum.isPresent() && !early) {
             found.add(
@@ -194,7 +194,7 @@ final class StatusProblems {
         } else if (!context.isSynced() && !early) {
             found.add(new Problem(
                     Severity.WARNING,
-                    context.setup.self().name(),
+                    context.setup().self().name(),
                     "not synced: this node is still fetching changes that it missed",
                     "wait; if this persists, check the connection to the leader"));
         } else if (!early) {
@@ -203,9 +203,10 @@ final class StatusProblems {
     }
 
     private Problem noLeader() {
-        long sinceNanos = context.freshness.currentAtNanos().orElse(context.startedNanos);
-        if (context.now.nanos() - sinceNanos
-                < MAX_ELECTION_TIMEOUTS * context.tuning.raft().electionMax().toNanos()) {
+        long sinceNanos =
+                context.freshness().currentAtNanos().orElse(context.clock().startedNanos());
+        if (context.nanos() - sinceNanos
+                < MAX_ELECTION_TIMEOUTS * context.tuning().raft().electionMax().toNanos()) {
             return new Problem(
                     Severity.WARNING,
                     "cluster",
@@ -220,8 +221,8 @@ final class StatusProblems {
     }
 
     private boolean expectsOthers() {
-        return !context.setup.join().isEmpty()
-                || context.liveness.peers().stream().anyMatch(this::isExpected);
+        return !context.setup().join().isEmpty()
+                || context.liveness().peers().stream().anyMatch(this::isExpected);
     }
 
     /** Returns a problem if this node is isolated and its own keys or cluster name are probably wrong. */
@@ -237,14 +238,14 @@ final class StatusProblems {
 
     private boolean isExpected(Peer peer) {
         boolean claimed =
-                context.state.table().find(peer.id()).filter(Node::claimed).isPresent();
+                context.state().table().find(peer.id()).filter(Node::claimed).isPresent();
         return claimed && peer.state() != NodeState.LEFT;
     }
 
     /** Reduces the problems of nodes in maintenance to information, and adds a notice for each maintenance window. */
     private List<Problem> inMaintenance(List<Problem> found, List<NodeStatus> nodes) {
         Optional<MaintenanceWindow> clusterWindow =
-                context.state.failureDecisions().maintenances().ofCluster(context.now.wallMillis());
+                context.state().failureDecisions().maintenances().ofCluster(context.wallMillis());
         Set<String> maintained = nodes.stream()
                 .filter(node -> node.maintenance().isPresent())
                 .map(NodeStatus::name)
@@ -277,7 +278,7 @@ final class StatusProblems {
     }
 
     private void addFlappingProblem(NodeStatus node, List<Problem> found) {
-        if (context.state.failureDecisions().alarms().isFlapping(node.id())) {
+        if (context.state().failureDecisions().alarms().isFlapping(node.id())) {
             found.add(new Problem(
                     Severity.WARNING,
                     node.name(),
@@ -311,7 +312,7 @@ final class StatusProblems {
                 found.add(new Problem(
                         Severity.WARNING,
                         node.name(),
-                        "never heard by " + context.setup.self().name() + ": " + node.reason(),
+                        "never heard by " + context.setup().self().name() + ": " + node.reason(),
                         ownMismatch().isPresent()
                                 ? CHECK_THIS_NODE
                                 : "start it at " + node.address() + orDelete(node)));
@@ -339,14 +340,14 @@ final class StatusProblems {
 
     private void addOnlineNodeProblems(NodeStatus node, List<Problem> found) {
         double offset = node.clockOffsetMillis().orElse(0);
-        if (Math.abs(offset) > CLOCK_OFFSET_MILLIS) {
+        if (Math.abs(offset) > RoundTrip.MAX_CLOCK_OFFSET_MILLIS) {
             found.add(new Problem(
                     Severity.WARNING,
                     node.name(),
                     String.format(Locale.ROOT, "its clock differs by %.1f s", offset / 1000),
                     "synchronize the clocks of both hosts with a time server"));
         }
-        Optional<NodeFacts> facts = Optional.ofNullable(context.facts.get(node.id()));
+        Optional<NodeFacts> facts = context.peers().factsOf(node.id());
         if (facts.filter(f -> f.disk() != DiskState.WORKS).isPresent()
                 && !node.id().equals(context.self())) {
             found.add(new Problem(
@@ -356,14 +357,16 @@ final class StatusProblems {
                     "run awa status on that node to see the reason; most likely the disk of " + node.host()
                             + " is full or hangs"));
         }
-        boolean differs = facts.filter(f -> f.version() == context.state.table().version())
-                .filter(f -> !f.hash().equals(context.state.table().view().hash()))
+        boolean differs = facts.filter(
+                        f -> f.version() == context.state().table().version())
+                .filter(f -> !f.hash().equals(context.state().table().view().hash()))
                 .isPresent();
         if (differs) {
             found.add(new Problem(
                     Severity.CRITICAL,
                     node.name(),
-                    "its table differs from the one of " + context.setup.self().name() + " at the same version",
+                    "its table differs from the one of "
+                            + context.setup().self().name() + " at the same version",
                     "keep both data directories and report it; then empty the data directory of the node that"
                             + " is wrong"));
         }
@@ -379,11 +382,11 @@ final class StatusProblems {
     }
 
     private void addSettingProblems(List<Problem> found) {
-        new TreeMap<>(context.tuning.overruled()).forEach((key, effective) -> {
-            String own = context.setup.seedSettings().getOrDefault(key, "");
+        new TreeMap<>(context.tuning().overruled()).forEach((key, effective) -> {
+            String own = context.setup().seedSettings().getOrDefault(key, "");
             found.add(new Problem(
                     Severity.INFO,
-                    context.setup.self().name(),
+                    context.setup().self().name(),
                     key + " is " + own + " in this node's configuration and " + effective
                             + " in the cluster, which takes precedence",
                     "remove it from the configuration, or run: awa config set " + key + " '" + own + "'"));

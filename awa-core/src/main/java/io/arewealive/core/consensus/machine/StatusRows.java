@@ -58,21 +58,21 @@ final class StatusRows {
             members.add(row.member());
         }
         ClusterStatus status = statusBuilder.status(nodes, built);
-        if (context.isLargeCluster) {
+        if (context.topology().isLargeCluster()) {
             findUnsteady(built, status.problems());
         }
         return new Result(status, logView.summary(members));
     }
 
     private boolean needsAll(StatusChanges changes) {
-        return !context.isLargeCluster
+        return !context.topology().isLargeCluster()
                 || unsteady.isEmpty()
                 || changes.affectsAllRows()
-                || context.now.nanos() - allBuiltNanos >= MAX_AGE_NANOS;
+                || context.nanos() - allBuiltNanos >= MAX_AGE_NANOS;
     }
 
     private List<NodeStatus> buildAll() {
-        allBuiltNanos = context.now.nanos();
+        allBuiltNanos = context.nanos();
         unsteady.clear();
         statusBuilder.findHighestVersion();
         rows.clear();
@@ -83,10 +83,10 @@ final class StatusRows {
     private List<NodeStatus> buildChanged(Set<NodeId> changed) {
         Set<NodeId> nodes = new HashSet<>(changed);
         statusBuilder.raiseHighestVersion(changed);
-        Set<NodeId> edited = tableVersion == context.state.table().version() ? Set.of() : arrange();
+        Set<NodeId> edited = tableVersion == context.state().table().version() ? Set.of() : arrange();
         nodes.addAll(edited);
         nodes.addAll(unsteady);
-        nodes.addAll(context.liveness.monitoredNodes());
+        nodes.addAll(context.liveness().monitoredNodes());
         List<NodeStatus> built = new ArrayList<>();
         nodes.stream().map(positions::get).filter(Objects::nonNull).sorted().forEach(position -> {
             Node node = rows.get(position).node();
@@ -105,8 +105,8 @@ final class StatusRows {
         rows.forEach(row -> former.put(row.node().id(), row));
         rows.clear();
         positions.clear();
-        tableVersion = context.state.table().version();
-        for (Node node : context.state.table().view().nodes()) {
+        tableVersion = context.state().table().version();
+        for (Node node : context.state().table().view().nodes()) {
             Row row = former.get(node.id());
             if (row == null || !row.node().equals(node)) {
                 row = build(node);
@@ -126,7 +126,7 @@ final class StatusRows {
         Set<String> subjects = problems.stream().map(Problem::subject).collect(Collectors.toSet());
         unsteady.clear();
         unsteady.add(context.self());
-        unsteady.addAll(context.liveness.monitoredNodes());
+        unsteady.addAll(context.liveness().monitoredNodes());
         built.stream().filter(row -> subjects.contains(row.name())).forEach(row -> unsteady.add(row.id()));
     }
 }

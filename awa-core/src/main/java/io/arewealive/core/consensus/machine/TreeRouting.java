@@ -53,20 +53,24 @@ final class TreeRouting {
         next.ifPresent(node -> context.send(
                 node,
                 new RoutedMessage.ToLeader(
-                        List.of(context.self()), context.setup.incarnation(), isUrgent, MessageCodec.encode(message))));
+                        List.of(context.self()),
+                        context.setup().incarnation(),
+                        isUrgent,
+                        MessageCodec.encode(message))));
         return next.isPresent();
     }
 
     /** Returns whether a node is, or is likely to be, on the path to the leader. */
     boolean mayLeadThrough(NodeId node) {
-        return upstream.equals(Optional.of(node)) || context.raft.membership().isVoter(node);
+        return upstream.equals(Optional.of(node)) || context.raft().membership().isVoter(node);
     }
 
     private Optional<NodeId> nextHop() {
-        boolean hasTree = context.isViewSuspended && !context.preferredUpstreams.isEmpty();
+        boolean hasTree = context.topology().isViewSuspended()
+                && !context.topology().preferredUpstreams().isEmpty();
         return upstream.filter(node -> hasTree
-                && context.protocol(node) >= Protocol.NO_VIEW
-                && !context.raft.leader().equals(Optional.of(node)));
+                && context.versions().of(node) >= Protocol.NO_VIEW
+                && !context.raft().leader().equals(Optional.of(node)));
     }
 
     /** Answers the message that is being handled, in the way in which it has come. */
@@ -102,7 +106,7 @@ final class TreeRouting {
 
     private void deliver(RoutedMessage.ToLeader upward, Handler handler) {
         NodeId origin = upward.path().get(0);
-        if (context.liveness.peer(origin).isPresent()) {
+        if (context.liveness().peer(origin).isPresent()) {
             arrivalPath = upward.path();
             contentOf(upward)
                     .filter(TreeRouting::mayBeRoutedUpward)

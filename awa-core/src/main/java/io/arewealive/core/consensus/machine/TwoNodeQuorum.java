@@ -38,7 +38,7 @@ import java.util.TreeMap;
  * <p>The record also contains the last known start of each node, so that an older copy of a data directory cannot claim it. A record with a lower
  * number than one seen before comes from a backup: no node claims it, except the one that last decided alone. Called from the node's loop only.
  */
-final class TwoNodeQuorum {
+final class TwoNodeQuorum implements MachinePart {
 
     private static final String REPAIR_REMEDY =
             "fix the cause that the message names; the tie-breaker is contacted again automatically";
@@ -85,11 +85,11 @@ final class TwoNodeQuorum {
     TwoNodeQuorum(MachineContext context, StaleVoters staleVoters) {
         this.context = context;
         this.staleVoters = staleVoters;
-        this.lastReadNanos = context.now.nanos() - IDLE_INTERVAL_NANOS;
+        this.lastReadNanos = context.nanos() - IDLE_INTERVAL_NANOS;
     }
 
-    /** A new epoch has begun. */
-    void resetForEpoch() {
+    @Override
+    public void resetForEpoch() {
         pendingRequest = Optional.empty();
         soloRight = Optional.empty();
         decidesAlone = false;
@@ -113,7 +113,7 @@ final class TwoNodeQuorum {
         } else if (answer instanceof TieBreakerAnswer.Failed failed) {
             problem = Optional.of(failed.reason());
             isRecordKnown = false;
-            lastReadNanos = context.now.nanos();
+            lastReadNanos = context.nanos();
         } else {
             throw new AssertionError("unhandled " + answer);
         }
@@ -121,9 +121,9 @@ final class TwoNodeQuorum {
     }
 
     private void reached(TieBreakerPlace now) {
-        if (!context.tieBreaker.equals(now)) {
-            context.tieBreaker = now;
-            context.changedNow();
+        if (!context.member().tieBreaker().equals(now)) {
+            context.member().tieBreakerChanged(now);
+            context.changes().changedNow();
         }
     }
 
@@ -137,9 +137,9 @@ final class TwoNodeQuorum {
         place = new TieBreakerPlace(found.mark());
         highest = newest(highest, found.highest());
         isRecordKnown = true;
-        lastReadNanos = context.now.nanos();
+        lastReadNanos = context.nanos();
         if (isChanged) {
-            context.changedNow();
+            context.changes().changedNow();
         }
     }
 
@@ -149,8 +149,8 @@ final class TwoNodeQuorum {
         isRecordKnown = true;
         boolean isBehind = isRecordOutdated();
         highest = newest(highest, record);
-        lastReadNanos = context.now.nanos();
-        context.changedNow();
+        lastReadNanos = context.nanos();
+        context.changes().changedNow();
         boolean isMine = now.alone().equals(Optional.of(context.self()));
         if (isMine && !isBehind) {
             soloRight = other().map(other -> new SoloRight(other, request.remoteUpdates()));
@@ -167,27 +167,29 @@ final class TwoNodeQuorum {
 
     private void readSoon() {
         isRecordKnown = false;
-        lastReadNanos = context.now.nanos() - IDLE_INTERVAL_NANOS;
+        lastReadNanos = context.nanos() - IDLE_INTERVAL_NANOS;
     }
 
     void tick() {
-        if (!context.tieBreaker.isGiven() || !context.inCluster) {
+        if (!context.member().tieBreaker().isGiven() || !context.member().inCluster()) {
             return;
         }
-        if (!membership.equals(context.raft.membership())) {
-            membership = context.raft.membership();
+        if (!membership.equals(context.raft().membership())) {
+            membership = context.raft().membership();
             jointTerm = -1; // the other node needs this entry, too
             readSoon();
         }
         Optional<NodeId> other = other();
         if (soloRight.isPresent()
-                && !soloRight.equals(other.map(it -> new SoloRight(it, context.raft.remoteUpdates())))) {
+                && !soloRight.equals(
+                        other.map(it -> new SoloRight(it, context.raft().remoteUpdates())))) {
             soloRight = Optional.empty();
             requireBoth();
         }
         other.ifPresent(this::updateMode);
+        assert !decidesAlone || soloRight.isPresent() : "alone without the right";
         pendingRequest
-                .filter(it -> it.atNanos() + TIMEOUT_NANOS - context.now.nanos() <= 0)
+                .filter(it -> it.atNanos() + TIMEOUT_NANOS - context.nanos() <= 0)
                 .ifPresent(it -> answered(
                         it.number(),
                         new TieBreakerAnswer.Failed(
@@ -207,14 +209,14 @@ final class TwoNodeQuorum {
         }
         if (next.isPresent()) {
             write(next.get());
-        } else if (isNewlyLost || nextReadNanos() - context.now.nanos() <= 0) {
+        } else if (isNewlyLost || nextReadNanos() - context.nanos() <= 0) {
             sendRequest(Optional.empty());
         }
     }
 
     /** Returns the other voter if there are exactly two. During a change of voters, returns it if the record applies to one of the two sets. */
     private Optional<NodeId> other() {
-        Membership current = context.raft.membership();
+        Membership current = context.raft().membership();
         for (Set<NodeId> voters : List.of(current.voters(), current.outgoing())) {
             boolean isMeant =
                     !current.isJoint() || record.filter(it -> it.isOf(voters)).isPresent();
@@ -227,7 +229,7 @@ final class TwoNodeQuorum {
 
     /** Switches Raft between decisions by both nodes and by this one alone, as the state of the other node requires. */
     private void updateMode(NodeId other) {
-        RaftView raft = context.raft;
+        RaftView raft = context.raft();
         if (context.isLeader() && jointTerm != raft.term()) {
             jointTerm = raft.term();
             jointFromIndex = raft.lastIndex();
@@ -242,14 +244,14 @@ final class TwoNodeQuorum {
 
     private void decideAlone(SoloRight given) {
         decidesAlone = true;
-        context.raft(new RaftInput.Alone(given.other(), given.remoteUpdates()));
+        context.outbox().toRaft(new RaftInput.Alone(given.other(), given.remoteUpdates()));
     }
 
     private void requireBoth() {
         decidesAlone = false;
-        jointTerm = context.raft.term();
-        jointFromIndex = context.raft.lastIndex();
-        context.raft(new RaftInput.Together());
+        jointTerm = context.raft().term();
+        jointFromIndex = context.raft().lastIndex();
+        context.outbox().toRaft(new RaftInput.Together());
     }
 
     /** Returns the record to write now, if it has to change. */
@@ -289,27 +291,30 @@ final class TwoNodeQuorum {
 
     private TieBreakerRecord nextRecord(NodeId other, Optional<NodeId> alone) {
         var starts = new TreeMap<NodeId, Long>();
-        starts.put(context.self(), context.setup.incarnation());
-        long heard =
-                staleVoters.received(other).merge(context.state.progress(other)).incarnation();
+        starts.put(context.self(), context.setup().incarnation());
+        long heard = staleVoters
+                .received(other)
+                .merge(context.state().progress(other))
+                .incarnation();
         long before = record.map(it -> it.starts().getOrDefault(other, 0L)).orElse(0L);
         starts.put(other, heard == 0 ? before : heard);
-        return new TieBreakerRecord(record.map(TieBreakerRecord::number).orElse(0L) + 1, context.epoch, starts, alone);
+        return new TieBreakerRecord(
+                record.map(TieBreakerRecord::number).orElse(0L) + 1, context.epoch(), starts, alone);
     }
 
     private boolean isAbout(TieBreakerRecord it, NodeId other) {
-        return it.epoch().equals(context.epoch) && it.isOf(Set.of(context.self(), other));
+        return it.epoch().equals(context.epoch()) && it.isOf(Set.of(context.self(), other));
     }
 
     private boolean isOfLaterEpoch() {
         return record.filter(
-                        it -> it.epoch().isAfter(context.epoch) || it.epoch().isRivalOf(context.epoch))
+                        it -> it.epoch().isAfter(context.epoch()) || it.epoch().isRivalOf(context.epoch()))
                 .isPresent();
     }
 
     /** Returns whether the current record is missing or older than one seen before. */
     private boolean isRecordOutdated() {
-        return highest.filter(it -> it.epoch().equals(context.epoch))
+        return highest.filter(it -> it.epoch().equals(context.epoch()))
                 .filter(it -> record.map(
                                 now -> now.number() < it.number() || (now.number() == it.number() && !now.equals(it)))
                         .orElse(true))
@@ -322,7 +327,9 @@ final class TwoNodeQuorum {
 
     /** Returns whether this node may claim the record, as far as the record and its own state allow it. */
     private boolean mayClaim(NodeId other) {
-        boolean isFit = context.disk == DiskState.WORKS && !context.leaving && context.permission == RaftPermission.ALL;
+        boolean isFit = context.member().disk() == DiskState.WORKS
+                && !context.member().isLeaving()
+                && context.discovery().permission() == RaftPermission.ALL;
         Optional<TieBreakerRecord> basis = isRecordOutdated()
                 ? highest.filter(it -> it.alone().isPresent() && it.number() >= unconfirmedNumber)
                 : record;
@@ -337,36 +344,38 @@ final class TwoNodeQuorum {
     }
 
     private boolean follows(NodeId other) {
-        return context.raft.leader().equals(Optional.of(other)) && context.raft.quorum();
+        return context.raft().leader().equals(Optional.of(other))
+                && context.raft().quorum();
     }
 
     private boolean isNearlyCaughtUp(NodeId other) {
-        long matched = context.raft.position(other).orElse(0);
+        long matched = context.raft().position(other).orElse(0);
         return matched > 0
-                && context.raft.lastIndex() - matched <= context.tuning.raft().promoteWithin();
+                && context.raft().lastIndex() - matched
+                        <= context.tuning().raft().promoteWithin();
     }
 
     /** Returns whether the other node has everything on disk that may have been decided without it, and is needed for all decisions since. */
     private boolean hasEverything(NodeId other) {
         return context.isLeader()
-                && jointTerm == context.raft.term()
-                && !context.raft.membership().isJoint()
-                && context.raft.position(other).orElse(0) >= jointFromIndex;
+                && jointTerm == context.raft().term()
+                && !context.raft().membership().isJoint()
+                && context.raft().position(other).orElse(0) >= jointFromIndex;
     }
 
     private boolean isAvailable(NodeId other) {
-        return stateOf(other) == NodeState.ONLINE && context.canWrite(other);
+        return stateOf(other) == NodeState.ONLINE && context.peers().canWrite(other);
     }
 
     private NodeState stateOf(NodeId other) {
-        return context.liveness.peer(other).map(Peer::state).orElse(NodeState.UNKNOWN);
+        return context.liveness().peer(other).map(Peer::state).orElse(NodeState.UNKNOWN);
     }
 
     private boolean isLost(NodeId other) {
         return switch (stateOf(other)) {
-            case ONLINE, SUSPECT -> !context.canWrite(other);
+            case ONLINE, SUSPECT -> !context.peers().canWrite(other);
             case OFFLINE, LEFT -> true;
-            case UNKNOWN -> context.now.nanos() - context.startedNanos > FIRST_HEARTBEAT_TIMEOUT_NANOS;
+            case UNKNOWN -> context.clock().uptimeNanos() > FIRST_HEARTBEAT_TIMEOUT_NANOS;
         };
     }
 
@@ -377,19 +386,21 @@ final class TwoNodeQuorum {
     }
 
     private void sendRequest(Optional<TieBreakerRecord> write) {
+        assert pendingRequest.isEmpty() : "two requests to the tie-breaker";
         pendingRequest =
-                Optional.of(new Request(++lastRequest, write, context.raft.remoteUpdates(), context.now.nanos()));
-        context.emit(new Effect.QueryTieBreaker(lastRequest, context.state.clusterId(), write));
+                Optional.of(new Request(++lastRequest, write, context.raft().remoteUpdates(), context.nanos()));
+        context.emit(new Effect.QueryTieBreaker(lastRequest, context.state().clusterId(), write));
     }
 
     /** Returns a problem of the tie-breaker that operators should know about. It is reported in advance, while everything still works. */
     Optional<Problem> problem() {
-        if (!context.tieBreaker.isGiven()) {
+        if (!context.member().tieBreaker().isGiven()) {
             return Optional.empty();
         }
         Optional<NodeId> other = other();
         if (other.isEmpty()) {
-            boolean isWanted = context.raft.membership().voters().size() == 1 && !context.tieBreaker.isReached();
+            boolean isWanted = context.raft().membership().voters().size() == 1
+                    && !context.member().tieBreaker().isReached();
             return problem.filter(unused -> isWanted)
                     .map(reason -> problem(
                             Severity.WARNING,
@@ -398,7 +409,7 @@ final class TwoNodeQuorum {
                             REPAIR_REMEDY));
         }
         String name = context.nameOf(other.get());
-        if (!context.tieBreaker.isReached()) {
+        if (!context.member().tieBreaker().isReached()) {
             return problem.map(reason -> problem(
                     Severity.WARNING,
                     (isAvailable(other.get())
@@ -409,13 +420,14 @@ final class TwoNodeQuorum {
                             + reason,
                     REPAIR_REMEDY));
         }
-        String start = "start " + name + RECOVERY_REMEDY + context.setup.recovery();
+        String start = "start " + name + RECOVERY_REMEDY + context.setup().recovery();
         if (isRecordOutdated()) {
             return Optional.of(problem(
                     Severity.CRITICAL,
                     "the tie-breaker has an outdated record, as after a restore from a backup: no node continues alone based on it",
                     highest.flatMap(TieBreakerRecord::alone)
-                            .map(last -> "start " + context.nameOf(last) + RECOVERY_REMEDY + context.setup.recovery())
+                            .map(last -> "start " + context.nameOf(last) + RECOVERY_REMEDY
+                                    + context.setup().recovery())
                             .orElse(start)));
         }
         if (isOutdatedCopy()) {
@@ -439,7 +451,7 @@ final class TwoNodeQuorum {
                     "this node decides nothing, because the other one continues alone according to the tie-breaker: "
                             + name,
                     "repair the network between the two nodes, or start " + name + RECOVERY_REMEDY
-                            + context.setup.recovery()));
+                            + context.setup().recovery()));
         }
         return named.filter(it -> isAvailable(other.get()))
                 .map(it -> problem(
@@ -457,12 +469,13 @@ final class TwoNodeQuorum {
     /** Returns whether the record contains a start of this node that its data directory does not know. */
     private boolean isOutdatedCopy() {
         return record.map(it -> it.starts().getOrDefault(context.self(), 0L))
-                .filter(context.setup.starts()::contradicts)
+                .filter(context.setup().starts()::contradicts)
                 .isPresent();
     }
 
-    long deadlineNanos() {
-        if (!context.tieBreaker.isGiven() || !context.inCluster) {
+    @Override
+    public long deadlineNanos() {
+        if (!context.member().tieBreaker().isGiven() || !context.member().inCluster()) {
             return Long.MAX_VALUE;
         }
         return pendingRequest.map(it -> it.atNanos() + TIMEOUT_NANOS).orElseGet(this::nextReadNanos);

@@ -43,45 +43,51 @@ final class ViewSuspension {
 
     /** Decides again, and passes changed addresses on. They are also needed after a resumption, until the views have merged. */
     void update() {
-        TableView table = context.state.table().view();
+        TableView table = context.state().table().view();
         if (canDoWithoutView(table.nodes())) {
-            context.isViewSuspended = true;
+            context.topology().suspendView();
             resumeNanos = Optional.empty();
-        } else if (context.isViewSuspended) {
-            long due = resumeNanos.orElse(context.now.nanos() + RESUME_DELAY_NANOS);
+        } else if (context.topology().isViewSuspended()) {
+            long due = resumeNanos.orElse(context.nanos() + RESUME_DELAY_NANOS);
             resumeNanos = Optional.of(due);
-            context.isViewSuspended = context.now.nanos() - due < 0;
+            if (context.nanos() - due >= 0) {
+                context.topology().resumeView();
+            }
         }
-        var current = Optional.of(new Announcement(table.hash(), context.isViewSuspended));
-        if ((context.isViewSuspended || announced.isPresent()) && !announced.equals(current)) {
+        var current =
+                Optional.of(new Announcement(table.hash(), context.topology().isViewSuspended()));
+        if ((context.topology().isViewSuspended() || announced.isPresent()) && !announced.equals(current)) {
             announced = current;
             // First, because a starting node would otherwise begin to ask all addresses for a view.
-            context.emitFirst(new Effect.SetMemberAddresses(addressesOf(table.nodes()), context.isViewSuspended));
+            context.outbox()
+                    .emitFirst(new Effect.SetMemberAddresses(
+                            addressesOf(table.nodes()), context.topology().isViewSuspended()));
         }
     }
 
     private boolean canDoWithoutView(List<Node> nodes) {
         int capable = 0;
         for (Node node : nodes) {
-            if (context.state.protocol(node.id()) >= Protocol.NO_VIEW) {
+            if (context.state().protocol(node.id()) >= Protocol.NO_VIEW) {
                 capable++;
             } else if (context.isOnlineInLog(node.id()) && needsView(node.id())) {
                 return false;
             }
         }
-        return capable > context.tuning.sizes().view() && !context.monitorsAllNodes;
+        return capable > context.tuning().sizes().view() && !context.discovery().monitorsAllNodes();
     }
 
     /** The log counts first, because the facts of a distant node may be those of its previous start. */
     private boolean needsView(NodeId node) {
         return !node.equals(context.self())
-                && (context.state.hasRecordedProtocol(node) || context.isKnownToLack(node, Protocol.NO_VIEW));
+                && (context.state().hasRecordedProtocol(node)
+                        || context.versions().isKnownToLack(node, Protocol.NO_VIEW));
     }
 
     private Map<NodeId, String> addressesOf(List<Node> nodes) {
         Map<NodeId, String> addresses = new HashMap<>();
         nodes.forEach(node -> addresses.put(node.id(), node.address()));
-        addresses.remove(context.self(), context.setup.self().address());
+        addresses.remove(context.self(), context.setup().self().address());
         return addresses;
     }
 }

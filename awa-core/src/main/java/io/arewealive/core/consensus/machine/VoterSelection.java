@@ -56,7 +56,7 @@ final class VoterSelection {
      * @param lagAllowed how many entries a new voter may be behind the end of the log
      */
     Optional<Set<NodeId>> select(Set<NodeId> leaving, int max, int lagAllowed) {
-        RaftView raft = context.raft;
+        RaftView raft = context.raft();
         Set<NodeId> now = raft.membership().voters();
         updateAbsences(now);
         List<NodeId> candidates = findCandidates(now, leaving, lagAllowed);
@@ -104,7 +104,9 @@ final class VoterSelection {
         return !isWitness(id)
                 && (isPair
                         ? place.isGiven()
-                        : place.isReached() && place.equals(context.tieBreaker) && !awaySince.containsKey(id));
+                        : place.isReached()
+                                && place.equals(context.member().tieBreaker())
+                                && !awaySince.containsKey(id));
     }
 
     private void replaceWitnesses(Set<NodeId> wanted, List<NodeId> candidates) {
@@ -150,15 +152,15 @@ final class VoterSelection {
     /** Returns the nodes that could become voters, witnesses last. */
     private List<NodeId> findCandidates(Set<NodeId> now, Set<NodeId> leaving, int lagAllowed) {
         List<NodeId> candidates = new ArrayList<>();
-        for (Node node : context.state.table().view().nodes()) {
-            long position = context.raft.position(node.id()).orElse(0);
+        for (Node node : context.state().table().view().nodes()) {
+            long position = context.raft().position(node.id()).orElse(0);
             boolean caughtUp = node.id().equals(context.self())
-                    || (position > 0 && context.raft.lastIndex() - position <= lagAllowed);
+                    || (position > 0 && context.raft().lastIndex() - position <= lagAllowed);
             if (!now.contains(node.id())
                     && !leaving.contains(node.id())
                     && mayVote(node.id())
                     && context.isOnline(node.id())
-                    && context.canWrite(node.id())
+                    && context.peers().canWrite(node.id())
                     && caughtUp) {
                 candidates.add(node.id());
             }
@@ -170,10 +172,10 @@ final class VoterSelection {
     private void updateAbsences(Set<NodeId> voters) {
         awaySince.keySet().retainAll(voters);
         for (NodeId id : voters) {
-            if (context.isOnline(id) && context.canWrite(id)) {
+            if (context.isOnline(id) && context.peers().canWrite(id)) {
                 awaySince.remove(id);
             } else {
-                awaySince.putIfAbsent(id, context.now.nanos());
+                awaySince.putIfAbsent(id, context.nanos());
             }
         }
     }
@@ -181,11 +183,11 @@ final class VoterSelection {
     private boolean isReplaceable(NodeId id) {
         Long since = awaySince.get(id);
         long limit = Roles.keepsVote(context, id) ? REPLACE_AFTER_NANOS : REPLACE_EPHEMERAL_AFTER_NANOS;
-        return since != null && context.now.nanos() - since > limit;
+        return since != null && context.nanos() - since > limit;
     }
 
     private boolean mayVote(NodeId id) {
-        return context.state
+        return context.state()
                 .table()
                 .find(id)
                 .filter(node -> node.votes().mayVote())
@@ -193,7 +195,7 @@ final class VoterSelection {
     }
 
     private boolean isAdded(NodeId id) {
-        return context.state
+        return context.state()
                 .table()
                 .find(id)
                 .filter(node -> node.votes() == Votes.ADDED)

@@ -54,7 +54,7 @@ class LeaderSilencesTest {
     @Test
     void ignoresTheSameTermOfAnEarlierEpoch() {
         silences.reported(id(2), new LeaderSilence(TERM, 600));
-        context.epoch = context.epoch.next(new UUID(1, 1));
+        context.beginEpoch(context.epoch().next(new UUID(1, 1)));
         assertEquals(NOW, silences.lastKeepAliveNanos());
 
         silences.reported(id(3), new LeaderSilence(TERM, 100));
