@@ -35,11 +35,11 @@ class PageContentTest {
         List<String> missing = new ArrayList<>();
         int pieces = 0;
         for (String source : List.of(
-                "consensus/machine/TwoNodeQuorum.java",
-                "consensus/machine/StatusProblems.java",
-                "consensus/machine/Quorum.java",
-                "consensus/machine/CapacityCheck.java",
-                "consensus/machine/RedundancyReport.java",
+                "consensus/machine/membership/TwoNodeQuorum.java",
+                "consensus/machine/status/StatusProblems.java",
+                "consensus/machine/context/Quorum.java",
+                "consensus/machine/commands/CapacityCheck.java",
+                "consensus/machine/status/RedundancyReport.java",
                 "failover/leadership/DriverProblems.java",
                 "failover/jobs/JobProblems.java",
                 "failover/leadership/VacantLeaderships.java",

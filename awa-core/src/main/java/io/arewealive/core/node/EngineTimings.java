@@ -1,7 +1,7 @@
 package io.arewealive.core.node;
 
-import io.arewealive.core.consensus.machine.SizeLimits;
-import io.arewealive.core.consensus.machine.Tuning;
+import io.arewealive.core.consensus.machine.context.SizeLimits;
+import io.arewealive.core.consensus.machine.context.Tuning;
 import io.arewealive.core.consensus.raft.RaftTiming;
 import io.arewealive.core.consensus.step.LivenessTiming;
 import io.arewealive.core.settings.AwaConfig;

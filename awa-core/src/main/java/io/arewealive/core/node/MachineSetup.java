@@ -1,8 +1,8 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
-import io.arewealive.core.consensus.machine.DiscoverySetup;
-import io.arewealive.core.consensus.machine.NodeSetup;
+import io.arewealive.core.consensus.machine.context.DiscoverySetup;
+import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.core.network.ChannelTiming;
 import io.arewealive.core.settings.AwaConfig;

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Rules for the packages below a root: those of the core, or the planted violations. */
@@ -61,6 +63,19 @@ record CoreRules(String root) {
             new Layer("consensus", "base"),
             new Layer("base"));
 
+    /** The packages below {@code consensus.machine}. Each may use only those before it. */
+    private static final List<String> MACHINE = List.of(
+            "context",
+            "commands",
+            "leases",
+            "presence",
+            "tree",
+            "ring",
+            "membership",
+            "replication",
+            "formation",
+            "status");
+
     /** Packages without side effects: no I/O, threads, clock, random source or logging. */
     private static final Set<String> PURE = Set.of(
             "consensus", "failover.rules", "failover.schedule", "monitoring.action", "monitoring.service", "base.wire");
@@ -99,6 +114,29 @@ record CoreRules(String root) {
                                 .and(resideOutsideOfPackages(
                                         under(Stream.concat(Stream.of(layer.name()), layer.uses().stream())))))
                         .allowEmptyShould(true));
+    }
+
+    Stream<ArchRule> machinePackagesUseOnlyEarlierOnes() {
+        return IntStream.range(0, MACHINE.size())
+                .mapToObj(last -> noClasses()
+                        .that()
+                        .resideInAPackage(root + ".consensus.machine." + MACHINE.get(last))
+                        .should()
+                        .dependOnClassesThat(resideInAPackage(root + ".consensus.machine..")
+                                .and(resideOutsideOfPackages(under(
+                                        MACHINE.stream().limit(last + 1L).map(name -> "consensus.machine." + name)))))
+                        .allowEmptyShould(true));
+    }
+
+    ArchRule sharedStateOfMachineIsPrivate() {
+        return fields().that()
+                .areDeclaredInClassesThat()
+                .resideInAPackage(root + ".consensus.machine.context")
+                .and()
+                .areNotStatic()
+                .should()
+                .bePrivate()
+                .allowEmptyShould(true);
     }
 
     ArchRule onlyNetworkUsesJGroups() {
@@ -170,8 +208,9 @@ record CoreRules(String root) {
 
     Stream<ArchRule> all() {
         return Stream.concat(
-                layersUseOnlyListedPackages(),
+                Stream.concat(layersUseOnlyListedPackages(), machinePackagesUseOnlyEarlierOnes()),
                 Stream.of(
+                        sharedStateOfMachineIsPrivate(),
                         everyPackageHasLayer(),
                         packagesHaveNoCycles(),
                         onlyNetworkUsesJGroups(),

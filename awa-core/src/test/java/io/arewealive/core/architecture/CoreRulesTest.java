@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -38,6 +39,20 @@ class CoreRulesTest {
                 .collect(Collectors.toSet());
 
         assertEquals(Set.of("consensus.KnowsTheRuntime"), offenders);
+    }
+
+    @Test
+    void detectsUseOfLaterPackageOfMachine() {
+        assertEquals(
+                List.of("consensus.machine.context.OpenState"),
+                rules.machinePackagesUseOnlyEarlierOnes()
+                        .flatMap(rule -> offenders(rule).stream())
+                        .toList());
+    }
+
+    @Test
+    void detectsOpenFieldInSharedState() {
+        assertEquals(Set.of("consensus.machine.context.OpenState"), offenders(rules.sharedStateOfMachineIsPrivate()));
     }
 
     @Test

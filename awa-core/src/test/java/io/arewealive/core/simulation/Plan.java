@@ -1,7 +1,7 @@
 package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
-import io.arewealive.core.consensus.machine.SizeLimits;
+import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.node.Lifetime;
 import java.util.ArrayList;
 import java.util.List;

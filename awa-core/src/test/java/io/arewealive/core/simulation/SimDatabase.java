@@ -4,7 +4,7 @@ import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.RowChange;
-import io.arewealive.core.consensus.machine.DiscoverySetup;
+import io.arewealive.core.consensus.machine.context.DiscoverySetup;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.node.Lifetime;

@@ -2,7 +2,7 @@ package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.NodeMachine;
-import io.arewealive.core.consensus.machine.NodeSetup;
+import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.raft.RaftView;

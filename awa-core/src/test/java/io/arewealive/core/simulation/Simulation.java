@@ -1,7 +1,7 @@
 package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
-import io.arewealive.core.consensus.machine.NodeSetup;
+import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.failover.packages.SimPackages;
 import io.arewealive.core.storage.log.SimDisk;

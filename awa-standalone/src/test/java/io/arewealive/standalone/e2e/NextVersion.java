@@ -54,7 +54,7 @@ final class NextVersion {
                 CORE.resolve("base/wire/Protocol.java"),
                 "int VERSION = " + Protocol.VERSION + ";",
                 "int VERSION = " + NEXT_PROTOCOL + ";");
-        for (String dependent : List.of("ProtocolVersions", "StatusPolling", "StatusBuilder")) {
+        for (String dependent : List.of("context/ProtocolVersions", "presence/StatusPolling", "status/StatusBuilder")) {
             change(CORE.resolve("consensus/machine/" + dependent
                     + ".java")); // recompiled, because javac inlines the version number
         }

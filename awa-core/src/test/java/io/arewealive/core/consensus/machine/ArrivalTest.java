@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
+import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.step.Input;

@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;

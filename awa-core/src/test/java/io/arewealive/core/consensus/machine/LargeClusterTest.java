@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.LivenessTiming;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;

@@ -11,6 +11,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Outcome.Done;
 import io.arewealive.command.Outcome.Refused;
+import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.simulation.LocalCluster;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.event.EventType;
 import io.arewealive.kv.KvValue;

@@ -2,9 +2,9 @@ package io.arewealive.samples.benchmarks;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.core.consensus.machine.NodeMachine;
-import io.arewealive.core.consensus.machine.NodeSetup;
-import io.arewealive.core.consensus.machine.SizeLimits;
-import io.arewealive.core.consensus.machine.Tuning;
+import io.arewealive.core.consensus.machine.context.NodeSetup;
+import io.arewealive.core.consensus.machine.context.SizeLimits;
+import io.arewealive.core.consensus.machine.context.Tuning;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.raft.RaftTiming;

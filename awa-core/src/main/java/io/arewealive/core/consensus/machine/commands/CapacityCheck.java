@@ -1,0 +1,68 @@
+package io.arewealive.core.consensus.machine.commands;
+
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.PeerFacts;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks whether the heaps of the other nodes can hold a key-value store of the size that {@code awa.kv.max-bytes} allows, as far as the nodes
+ * have reported their capacity. Every node stores all keys. Called from the node's loop only.
+ */
+public final class CapacityCheck {
+
+    private final MachineContext context;
+
+    public CapacityCheck(MachineContext context) {
+        this.context = context;
+    }
+
+    /** Returns why a setting cannot have this value; empty if it can. */
+    Optional<String> objection(Command.Assign wanted) {
+        long bytes = bytes(wanted.key().equals(ReplicatedSettings.KV_BYTES) ? wanted.value() : "");
+        return context.peers().reports().stream()
+                .filter(node -> node.facts().maxStoreBytes() < bytes)
+                .min(Comparator.comparing(node -> node.facts().maxStoreBytes()))
+                .map(smallest -> objection(wanted, smallest));
+    }
+
+    private String objection(Command.Assign wanted, PeerFacts.Report smallest) {
+        String name = context.nameOf(smallest.node());
+        long fits = smallest.facts().maxStoreBytes() >> 20;
+        return wanted.key() + ": \"" + wanted.value() + "\" is more than the heap of " + name + " can hold: "
+                + (fits > 0 ? "set it to " + fits + "MiB at most, or " : "") + "give " + name
+                + " more first (-Xmx; for awa server in AWA_JAVA_OPTS)";
+    }
+
+    /** Returns the problem of another node whose heap is too small; empty if there is none. */
+    public Optional<Problem> problem(NodeStatus node) {
+        String configured = context.state().replicatedSettings().values().getOrDefault(ReplicatedSettings.KV_BYTES, "");
+        long bytes = configured.isEmpty()
+                ? 0
+                : context.state().replicatedSettings().kvMaxBytes(); // the default value causes no problem on any node
+        return context.peers()
+                .factsOf(node.id())
+                .filter(facts -> facts.maxStoreBytes() < bytes && !node.id().equals(context.self()))
+                .map(facts -> new Problem(
+                        Severity.WARNING,
+                        node.name(),
+                        "its heap holds a key-value store of " + (facts.maxStoreBytes() >> 20)
+                                + "MiB, and awa.kv.max-bytes is " + configured,
+                        "give it a larger one (-Xmx; for awa server in AWA_JAVA_OPTS), its own status says how large;"
+                                + " or lower the setting with awa config set awa.kv.max-bytes"));
+    }
+
+    /** Returns the configured size. The default counts as 0, because it is not checked. */
+    private static long bytes(String configured) {
+        return configured.isEmpty()
+                ? 0
+                : ReplicatedSettings.of(Map.of(ReplicatedSettings.KV_BYTES, configured))
+                        .kvMaxBytes();
+    }
+}

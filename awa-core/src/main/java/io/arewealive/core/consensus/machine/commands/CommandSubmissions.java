@@ -1,0 +1,496 @@
+package io.arewealive.core.consensus.machine.commands;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.base.wire.WireException;
+import io.arewealive.core.consensus.machine.commands.PendingCommand.Stage;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.MachinePart;
+import io.arewealive.core.consensus.machine.context.Quorum;
+import io.arewealive.core.consensus.raft.RaftEffect;
+import io.arewealive.core.consensus.raft.RaftInput;
+import io.arewealive.core.consensus.state.ClusterState.Applied;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.Message.SubmitResult;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+
+/**
+ * Submits commands to the log through the current leader and reports their outcomes to the clients.
+ *
+ * <ol>
+ *   <li>A command is proposed locally if this node is the leader, otherwise sent to the leader; it waits while no leader is known.
+ *   <li>It completes when it is applied on this node, so that its author can read it here. If the cluster has a single voter, it also waits until
+ *       an observer has it on disk, if one is available.
+ *   <li>An attempt is retried whether it certainly did not enter a log or may have done so: the command id prevents it from being applied twice.
+ *   <li>On timeout, the outcome is "no quorum" or "no leader" if no attempt through this node can have entered a log, otherwise "unknown".
+ * </ol>
+ *
+ * Called from the node's loop only.
+ */
+public final class CommandSubmissions implements MachinePart {
+
+    /** The maximum number of pending commands on this node. */
+    static final int MAX_PENDING = 50_000;
+
+    /** The size of pending commands from which new ones are rejected, so the last accepted one may exceed it. */
+    static final int MAX_PENDING_BYTES = 16 << 20;
+
+    /** The timeout of the commands of this node itself. */
+    public static final long OWN_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final long UUID_VERSION_MASK = ~0xF000L;
+    private static final long RETRY_NANOS = Duration.ofMillis(30).toNanos();
+    private static final long REPLY_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long NO_QUORUM_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
+
+    private final MachineContext context;
+    private final Quorum quorum;
+    private final RandomGenerator random;
+    private final Map<CommandId, PendingCommand> pending = new LinkedHashMap<>();
+    private final Map<Long, PendingCommand> byToken = new HashMap<>();
+    private final TreeMap<Long, PendingCommand> byIndex = new TreeMap<>();
+    private final TreeSet<PendingCommand> byDeadline = new TreeSet<>(
+            Comparator.comparingLong((PendingCommand p) -> p.deadlineNanos).thenComparingLong(p -> p.number));
+    private final TreeMap<Long, PendingCommand> awaitingCopy = new TreeMap<>();
+    private final DurableCopies durableCopies;
+    private final CommandReplies replies;
+    private final Set<CommandId> unresolved = BoundedMap.set(MAX_PENDING);
+    private long lastNumber;
+    private long lastToken;
+    private int waitingCount;
+    private int pendingBytes;
+    private long retryAtNanos = Long.MAX_VALUE;
+
+    public CommandSubmissions(MachineContext context, Quorum quorum, RandomGenerator random) {
+        this.random = random;
+        this.context = context;
+        this.quorum = quorum;
+        this.durableCopies = new DurableCopies(context);
+        this.replies = new CommandReplies(context, durableCopies);
+    }
+
+    /** Submits a command for a caller on this node. */
+    public void submit(Input.Submit request) {
+        submit(
+                new Envelope(request.commandId(), context.wallMillis(), request.author(), request.command()),
+                new CommandClient.Local(request.token()),
+                request.timeoutNanos());
+    }
+
+    /** Submits a command for a caller, a joining node or this node itself. */
+    public void submit(Envelope envelope, CommandClient client, long timeoutNanos) {
+        submit(envelope, client, timeoutNanos, false);
+    }
+
+    /** Submits a command that is abandoned when this node loses leadership. */
+    public CommandId submitAsLeader(String author, Command command) {
+        var envelope = new Envelope(newCommandId(), context.wallMillis(), author, command);
+        submit(envelope, new CommandClient.Own(), OWN_TIMEOUT_NANOS, true);
+        return envelope.id();
+    }
+
+    /** Creates an id for a command of this node. Only this node repeats such a command, so the id contains no log position. */
+    public CommandId newCommandId() {
+        return new CommandId(new UUID(random.nextLong() & UUID_VERSION_MASK, random.nextLong()));
+    }
+
+    /** Returns the outcome of a command as far as this node knows it. */
+    public Outcome outcomeOf(CommandId id) {
+        return replies.outcomeOf(id);
+    }
+
+    public boolean hasPending() {
+        return !pending.isEmpty();
+    }
+
+    public boolean isPending(CommandId id) {
+        return pending.containsKey(id);
+    }
+
+    private Optional<String> objectionTo(Envelope envelope, CommandClient client) {
+        return context.versions()
+                .incompatibility(envelope.command().protocol())
+                .or(() -> client instanceof CommandClient.Remote ? Optional.empty() : formatError(envelope))
+                .or(() -> objectionTo(envelope.command()));
+    }
+
+    /** Returns why a command could not be read again. Such a command must not enter the log, because no node could apply it. */
+    private static Optional<String> formatError(Envelope envelope) {
+        try {
+            Envelope.decode(envelope.encode());
+            return Optional.empty();
+        } catch (WireException e) {
+            return Optional.of("the command exceeds a limit: " + e.getMessage());
+        }
+    }
+
+    private Optional<String> objectionTo(Command command) {
+        if (command instanceof Command.Edit edit) {
+            return context.state().table().objectionTo(edit.edit());
+        }
+        return command instanceof Command.Assign assign
+                ? new CapacityCheck(context).objection(assign)
+                : Optional.empty();
+    }
+
+    private void submit(Envelope envelope, CommandClient client, long timeoutNanos, boolean leaderOnly) {
+        if (replies.replyIfRecorded(envelope.id(), client)) {
+            return;
+        }
+        PendingCommand existing = pending.get(envelope.id());
+        if (existing != null) {
+            existing.clients.add(client);
+            return;
+        }
+        Optional<String> objection = objectionTo(envelope, client);
+        if (objection.isPresent()) {
+            replies.reply(
+                    client,
+                    new Outcome.Refused(envelope.id(), Refusal.INVALID, objection.get()),
+                    context.raft().applied());
+            return;
+        }
+        if (pending.size() >= MAX_PENDING || pendingBytes >= MAX_PENDING_BYTES) {
+            rejectOverload(envelope.id(), client);
+            return;
+        }
+        var created = new PendingCommand(
+                envelope.since(context.raft().commit()),
+                leaderOnly,
+                context.nanos(),
+                context.nanos() + timeoutNanos,
+                ++lastNumber);
+        created.outcomeUncertain = unresolved.contains(created.id());
+        created.clients.add(client);
+        pending.put(created.id(), created);
+        pendingBytes += created.envelope.weight();
+        byDeadline.add(created);
+        waitingCount++;
+        route(created);
+    }
+
+    private void rejectOverload(CommandId id, CommandClient client) {
+        if (client instanceof CommandClient.Remote remote) {
+            context.send(remote.from(), new Message.SubmitReply(id, new SubmitResult.NotAppended()));
+        } else {
+            replies.reply(
+                    client,
+                    new Outcome.NoLeader(
+                            id,
+                            "nothing was written, because " + pending.size() + " commands with " + (pendingBytes >> 10)
+                                    + " KiB are already pending on this node; try again"),
+                    0);
+        }
+    }
+
+    /** Handles a command that another node sent because it considers this node the leader. */
+    public void received(NodeId from, Bytes command) {
+        Envelope envelope;
+        try {
+            envelope = Envelope.decode(command);
+        } catch (WireException e) {
+            context.emit(new Effect.LogLine(
+                    Severity.WARNING,
+                    "node=" + context.nameOf(from) + " sent a command that cannot be read: " + e.getMessage()));
+            return;
+        }
+        var client = new CommandClient.Remote(from);
+        if (context.isLeader()) {
+            submit(envelope, client, REPLY_TIMEOUT_NANOS * 60, true);
+        } else if (!replies.replyIfRecorded(envelope.id(), client)) {
+            context.send(from, new Message.SubmitReply(envelope.id(), new SubmitResult.NotAppended()));
+        }
+    }
+
+    private void route(PendingCommand p) {
+        if (context.isLeader()) {
+            setStage(p, Stage.PROPOSED);
+            p.token = ++lastToken;
+            byToken.put(p.token, p);
+            context.outbox()
+                    .toRaft(new RaftInput.Propose(
+                            p.token, p.envelope.at(context.wallMillis()).encode()));
+            return;
+        }
+        if (p.leaderOnly) {
+            abandon(p);
+            return;
+        }
+        Optional<NodeId> leader = context.leader().filter(id -> !id.equals(context.self()));
+        if (leader.isPresent()) {
+            if (p.stage == Stage.SENT) {
+                p.outcomeUncertain = true;
+            }
+            setStage(p, Stage.SENT);
+            p.sentNanos = context.nanos();
+            context.send(leader.get(), new Message.Submit(p.envelope.encode()));
+        } else {
+            retryAtNanos = Math.min(retryAtNanos, context.nanos() + RETRY_NANOS);
+        }
+    }
+
+    /** The log has accepted a proposal of this node. */
+    public void accepted(RaftEffect.Accepted accepted) {
+        PendingCommand p = byToken.remove(accepted.token());
+        if (p != null) {
+            p.index = accepted.index();
+            byIndex.put(p.index, p);
+        }
+    }
+
+    /** The log has rejected a proposal of this node. Returns whether the token belongs to a command. */
+    public boolean dropped(RaftEffect.Dropped dropped) {
+        PendingCommand p = byToken.remove(dropped.token());
+        if (p == null) {
+            return false;
+        }
+        if (p.leaderOnly && dropped.reason() == RaftEffect.Dropped.Reason.NOT_LEADER) {
+            abandon(p);
+            return true;
+        }
+        setStage(p, Stage.WAITING);
+        retryAtNanos = Math.min(retryAtNanos, context.nanos() + RETRY_NANOS);
+        return true;
+    }
+
+    /** Handles the leader's reply to a forwarded command. */
+    public void answered(NodeId from, Message.SubmitReply answer) {
+        PendingCommand p = pending.get(answer.commandId());
+        if (p == null || p.stage != Stage.SENT) {
+            return;
+        }
+        if (answer.result() instanceof SubmitResult.Done done) {
+            p.leaderReply = Optional.of(done);
+            setStage(p, Stage.APPLYING);
+            if (context.raft().applied() >= done.index()) {
+                finish(p, done.outcome(), done.index());
+            }
+            return;
+        }
+        p.outcomeUncertain |= answer.result() instanceof SubmitResult.LeadershipLost;
+        setStage(p, Stage.WAITING);
+        retryAtNanos = Math.min(retryAtNanos, context.nanos() + RETRY_NANOS);
+    }
+
+    /** An entry was applied on this node. */
+    public void applied(Applied applied) {
+        applied.outcome().ifPresent(outcome -> {
+            PendingCommand p = pending.get(outcome.commandId());
+            if (p != null) {
+                applyOrAwaitCopy(p, outcome, applied.index());
+            }
+        });
+        Map.Entry<Long, PendingCommand> first = byIndex.firstEntry();
+        while (first != null && first.getKey() <= applied.index()) {
+            byIndex.remove(first.getKey());
+            overwritten(first.getValue(), first.getKey());
+            first = byIndex.firstEntry();
+        }
+    }
+
+    /** Completes a command that was applied on this node, or delays its reply until there is a second copy. */
+    private void applyOrAwaitCopy(PendingCommand p, Outcome outcome, long index) {
+        if (p.leaderReply.filter(done -> awaitingCopy.get(done.index()) == p).isPresent()) {
+            return; // it was sent again and is in the log twice
+        }
+        if (outcome.isDone() && durableCopies.isAwaited(index) && hasClient(p)) {
+            setStage(p, Stage.APPLYING);
+            byIndex.remove(p.index, p);
+            p.leaderReply = Optional.of(new SubmitResult.Done(outcome, index));
+            p.copyDeadlineNanos = context.nanos() + DurableCopies.TIMEOUT_NANOS;
+            awaitingCopy.put(index, p);
+        } else {
+            finish(p, outcome, index);
+        }
+    }
+
+    private static boolean hasClient(PendingCommand p) {
+        return p.clients.stream().anyMatch(client -> !(client instanceof CommandClient.Own));
+    }
+
+    private void releaseHeld() {
+        for (Map.Entry<Long, PendingCommand> each : List.copyOf(awaitingCopy.entrySet())) {
+            boolean late = each.getValue().copyDeadlineNanos - context.nanos() <= 0;
+            if (late) {
+                durableCopies.timedOut(each.getKey());
+            }
+            if (!late && durableCopies.isAwaited(each.getKey())) {
+                return; // later entries have no more copies than this one
+            }
+            SubmitResult.Done done = each.getValue().leaderReply.orElseThrow();
+            finish(each.getValue(), done.outcome(), done.index());
+        }
+    }
+
+    private void overwritten(PendingCommand p, long index) {
+        if (pending.get(p.id()) == p && p.index == index) {
+            p.index = 0;
+            setStage(p, Stage.WAITING);
+            retryAtNanos = Math.min(retryAtNanos, context.nanos() + RETRY_NANOS);
+        }
+    }
+
+    /** The state was replaced by a snapshot: commands whose outcome is recorded in it are complete. */
+    public void restored() {
+        for (PendingCommand p : List.copyOf(pending.values())) {
+            context.state()
+                    .findOutcome(p.id())
+                    .ifPresent(r -> finish(p, r.result().outcome(p.id(), false), r.index()));
+        }
+    }
+
+    /** A new epoch has begun: the outcome of all commands pending in the previous one is unknown. */
+    @Override
+    public void resetForEpoch() {
+        for (PendingCommand p : List.copyOf(pending.values())) {
+            finish(
+                    p,
+                    new Outcome.Unknown(
+                            p.id(),
+                            "a new epoch of the cluster has begun; query the outcome there by its id " + p.id()
+                                    + ", and repeat the command if it was not applied"),
+                    0);
+        }
+    }
+
+    /** This node's role or the leader has changed. */
+    public void leaderChanged() {
+        for (PendingCommand p : List.copyOf(pending.values())) {
+            if (p.leaderOnly && !context.isLeader()) {
+                abandon(p);
+            } else if (p.stage == Stage.WAITING) {
+                route(p);
+            } else if (p.stage == Stage.SENT) {
+                p.outcomeUncertain = true;
+                setStage(p, Stage.WAITING);
+                route(p);
+            }
+        }
+    }
+
+    public void tick() {
+        assert pending.size() == byDeadline.size() : "a command without a deadline";
+        assert !pending.isEmpty() || pendingBytes == 0 : "bytes without a command";
+        long now = context.nanos();
+        releaseHeld();
+        if (retryAtNanos - now <= 0) {
+            retryAtNanos = Long.MAX_VALUE;
+            retry(now);
+        }
+        while (!byDeadline.isEmpty() && byDeadline.first().deadlineNanos - now <= 0) {
+            expire(byDeadline.first());
+        }
+    }
+
+    private void retry(long now) {
+        boolean hopeless = context.leader().isEmpty() && !quorum.isReachable() && !context.willBootstrap();
+        for (PendingCommand p : List.copyOf(pending.values())) {
+            if (p.stage == Stage.WAITING
+                    && hopeless
+                    && !p.mayBeInLog()
+                    && now - p.sinceNanos > NO_QUORUM_TIMEOUT_NANOS) {
+                finish(p, new Outcome.NoQuorum(p.id(), quorum.explain()), 0);
+            } else if (p.stage == Stage.WAITING || (p.stage == Stage.SENT && now - p.sentNanos > REPLY_TIMEOUT_NANOS)) {
+                route(p);
+            }
+        }
+        if (waitingCount > 0 || !pending.isEmpty()) {
+            retryAtNanos = Math.min(retryAtNanos, now + RETRY_NANOS);
+        }
+    }
+
+    private void expire(PendingCommand p) {
+        if (p.leaderReply.isPresent()) {
+            finish(p, p.leaderReply.get().outcome(), p.leaderReply.get().index());
+        } else if (p.mayBeInLog()) {
+            finish(
+                    p,
+                    new Outcome.Unknown(
+                            p.id(),
+                            "the command may have entered a log, but no quorum confirmed it in time; query the outcome later by its id "
+                                    + p.id()),
+                    0);
+        } else if (quorum.isReachable()) {
+            String why = quorum.localFault()
+                    .map(fault -> "nothing was written, because " + fault)
+                    .orElse("no leader is known yet; nothing was written, try again in a moment");
+            finish(p, new Outcome.NoLeader(p.id(), why), 0);
+        } else {
+            finish(p, new Outcome.NoQuorum(p.id(), quorum.explain()), 0);
+        }
+    }
+
+    /** Returns when {@link #tick} has work to do next. */
+    @Override
+    public long deadlineNanos() {
+        long due = byDeadline.isEmpty() ? Long.MAX_VALUE : Math.min(byDeadline.first().deadlineNanos, retryAtNanos);
+        return awaitingCopy.isEmpty()
+                ? due
+                : Math.min(due, awaitingCopy.firstEntry().getValue().copyDeadlineNanos);
+    }
+
+    private void abandon(PendingCommand p) {
+        forget(p);
+        for (CommandClient client : p.clients) {
+            if (client instanceof CommandClient.Remote remote) {
+                SubmitResult taken =
+                        p.mayBeInLog() ? new SubmitResult.LeadershipLost() : new SubmitResult.NotAppended();
+                context.send(remote.from(), new Message.SubmitReply(p.id(), taken));
+            }
+        }
+    }
+
+    private void finish(PendingCommand p, Outcome outcome, long index) {
+        forget(p);
+        trackUnresolved(p.id(), outcome instanceof Outcome.Unknown unknown && !unknown.forgotten());
+        p.clients.forEach(client -> replies.reply(client, outcome, index));
+    }
+
+    /** Remembers commands with an unknown outcome. They may still be applied, so a repeated attempt must not report that nothing was written. */
+    private void trackUnresolved(CommandId id, boolean isUnresolved) {
+        if (isUnresolved) {
+            unresolved.add(id);
+        } else {
+            unresolved.remove(id);
+        }
+    }
+
+    private void forget(PendingCommand p) {
+        setStage(p, Stage.APPLYING);
+        if (pending.remove(p.id(), p)) {
+            pendingBytes -= p.envelope.weight();
+        }
+        byToken.remove(p.token);
+        byIndex.remove(p.index, p);
+        p.leaderReply.ifPresent(done -> awaitingCopy.remove(done.index(), p));
+        byDeadline.remove(p);
+    }
+
+    private void setStage(PendingCommand p, Stage stage) {
+        waitingCount += (stage == Stage.WAITING ? 1 : 0) - (p.stage == Stage.WAITING ? 1 : 0);
+        p.stage = stage;
+        if (stage == Stage.SENT) {
+            retryAtNanos = Math.min(retryAtNanos, context.nanos() + REPLY_TIMEOUT_NANOS);
+        }
+    }
+}

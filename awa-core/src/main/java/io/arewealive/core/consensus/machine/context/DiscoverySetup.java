@@ -1,0 +1,13 @@
+package io.arewealive.core.consensus.machine.context;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The settings of a node that finds the others through a database.
+ *
+ * @param recover whether the cluster continues without an operator after it has lost its quorum
+ * @param timeout computes from the cluster-wide settings after how long a silent node counts as gone; more than twice the lease
+ */
+public record DiscoverySetup(boolean recover, Function<Map<String, String>, Duration> timeout) {}

@@ -1,0 +1,108 @@
+package io.arewealive.core.consensus.machine.context;
+
+import io.arewealive.core.consensus.step.DiskState;
+import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.node.NodeId;
+import java.util.Optional;
+
+/** The condition of this node as a member: it joins, catches up, and leaves or is excluded. Its disk and its tie-breaker may fail meanwhile. */
+public final class LocalMember {
+    private boolean inCluster;
+    private boolean isCaughtUp;
+    private boolean isLeaving;
+    private boolean isExcluded;
+    private Optional<String> refusal = Optional.empty();
+    private DiskState disk = DiskState.WORKS;
+    private TieBreakerPlace tieBreaker = TieBreakerPlace.NONE;
+    private Optional<LeaderContact> leaderContact = Optional.empty();
+
+    /** The last leader whose log this node has followed, and when that leader was last heard, by the wall clock. */
+    public record LeaderContact(NodeId leader, long wallMillis) {}
+
+    void refused(String reason) {
+        refusal = Optional.of(reason);
+    }
+
+    public void admitted() {
+        assert !inCluster : "a member is admitted again";
+        refusal = Optional.empty();
+    }
+
+    void enteredCluster() {
+        inCluster = true;
+    }
+
+    public void caughtUp() {
+        assert inCluster : "caught up without a cluster";
+        isCaughtUp = true;
+    }
+
+    public void followed(Optional<LeaderContact> contact) {
+        assert isCaughtUp : "follows a leader without having caught up";
+        leaderContact = contact;
+    }
+
+    void epochBegun() {
+        isCaughtUp = false;
+    }
+
+    public void beginLeaving() {
+        isLeaving = true;
+    }
+
+    void exclude() {
+        isExcluded = true;
+        isLeaving = true;
+    }
+
+    public void diskStalled() {
+        disk = DiskState.WAITS;
+    }
+
+    public void diskFailed() {
+        disk = DiskState.FAILED;
+    }
+
+    public void diskRecovered() {
+        disk = DiskState.WORKS;
+    }
+
+    public void tieBreakerChanged(TieBreakerPlace place) {
+        assert place.isGiven() : "the tie-breaker is removed";
+        tieBreaker = place;
+    }
+
+    public boolean inCluster() {
+        return inCluster;
+    }
+
+    /** Returns whether this node has been up to date at any time since its start, in this epoch. */
+    public boolean isCaughtUp() {
+        return isCaughtUp;
+    }
+
+    public boolean isLeaving() {
+        return isLeaving;
+    }
+
+    public boolean isExcluded() {
+        return isExcluded;
+    }
+
+    /** Returns why the cluster does not admit this node. */
+    public Optional<String> refusal() {
+        return refusal;
+    }
+
+    public DiskState disk() {
+        return disk;
+    }
+
+    public TieBreakerPlace tieBreaker() {
+        return tieBreaker;
+    }
+
+    public Optional<LeaderContact> leaderContact() {
+        return leaderContact;
+    }
+}

@@ -1,0 +1,324 @@
+package io.arewealive.core.consensus.machine.context;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.liveness.FailureDetector;
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.RaftRole;
+import io.arewealive.core.consensus.raft.RaftView;
+import io.arewealive.core.consensus.state.ClusterState;
+import io.arewealive.core.consensus.step.DiskState;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.Freshness;
+import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.core.consensus.step.Now;
+import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.event.EventType;
+import io.arewealive.maintenance.MaintenanceWindow;
+import io.arewealive.node.Node;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Severity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** The state that the parts of a node's machine share, and the queries that combine it. Makes no decisions. */
+public final class MachineContext {
+    private final StepClock clock;
+    private final Outbox outbox;
+    private final FailureDetector liveness;
+    private final LocalEvents localEvents;
+    private final LocalMember member = new LocalMember();
+    private final PeerFacts peers = new PeerFacts();
+    private final ProtocolVersions versions = new ProtocolVersions(this);
+    private final Topology topology = new Topology();
+    private final DiscoveryState discovery = new DiscoveryState();
+    private final Freshness freshness = new Freshness();
+    private final StatusChanges changes = new StatusChanges();
+    private NodeSetup setup;
+    private Tuning tuning;
+    private Epoch epoch = Epoch.FIRST;
+    private ClusterState state;
+    private RaftView raft;
+    private List<String> formerAddresses = List.of();
+
+    public MachineContext(NodeSetup setup, ClusterState state, RaftView raft, FailureDetector liveness, Now now) {
+        this.setup = setup;
+        this.state = state;
+        this.raft = raft;
+        this.liveness = liveness;
+        this.tuning = setup.tuning();
+        this.clock = new StepClock(now);
+        this.outbox = new Outbox(clock);
+        this.localEvents = new LocalEvents(this, setup.incarnation());
+    }
+
+    public StepClock clock() {
+        return clock;
+    }
+
+    public Outbox outbox() {
+        return outbox;
+    }
+
+    public FailureDetector liveness() {
+        return liveness;
+    }
+
+    public LocalEvents localEvents() {
+        return localEvents;
+    }
+
+    public LocalMember member() {
+        return member;
+    }
+
+    public PeerFacts peers() {
+        return peers;
+    }
+
+    public ProtocolVersions versions() {
+        return versions;
+    }
+
+    public Topology topology() {
+        return topology;
+    }
+
+    public DiscoveryState discovery() {
+        return discovery;
+    }
+
+    public Freshness freshness() {
+        return freshness;
+    }
+
+    public StatusChanges changes() {
+        return changes;
+    }
+
+    public NodeSetup setup() {
+        return setup;
+    }
+
+    public Tuning tuning() {
+        return tuning;
+    }
+
+    public Epoch epoch() {
+        return epoch;
+    }
+
+    public ClusterState state() {
+        return state;
+    }
+
+    public RaftView raft() {
+        return raft;
+    }
+
+    /** Returns the addresses of the nodes that were known before the current epoch. */
+    public List<String> formerAddresses() {
+        return formerAddresses;
+    }
+
+    /** Returns the time of this step by the monotonic clock. */
+    public long nanos() {
+        return clock.now().nanos();
+    }
+
+    public long wallMillis() {
+        return clock.now().wallMillis();
+    }
+
+    public void emit(Effect effect) {
+        outbox.emit(effect);
+    }
+
+    /** Sends a message, unless its receiver would not understand it. */
+    public void send(NodeId to, Message message) {
+        if (!member.isExcluded() && (message.protocol() == Protocol.FIRST || message.protocol() <= versions.of(to))) {
+            outbox.send(to, message);
+        }
+    }
+
+    /** Sets the epoch of the log that was found on disk. */
+    public void resumeEpoch(Epoch stored) {
+        epoch = stored;
+    }
+
+    /** Switches to a new epoch and discards the replicated state of the previous one. */
+    public void beginEpoch(Epoch next) {
+        assert !epoch.isAfter(next) : "the epoch decreases";
+        formerAddresses =
+                state.table().view().nodes().stream().map(Node::address).toList();
+        epoch = next;
+        freshness.leasesLost(nanos());
+        state = new ClusterState(state.clusterId());
+        emit(new Effect.KeysRestored(0));
+        member.epochBegun();
+        changes.tableChanged();
+    }
+
+    /** Enters a cluster whose state is not known yet. */
+    public void enterCluster(UUID clusterId) {
+        member.enteredCluster();
+        state = new ClusterState(clusterId);
+    }
+
+    public void stateRestored(ClusterState restored) {
+        state = restored;
+    }
+
+    /** Raft begins again with another log. */
+    public void raftReplaced(RaftView first) {
+        raft = first;
+    }
+
+    public void raftStepped(RaftView next) {
+        assert next.term() >= raft.term() && next.commit() >= raft.commit() : "term or commit index decreases";
+        assert next.applied() <= next.commit() && next.commit() <= next.lastIndex() : "positions out of order";
+        assert !next.isAlone() || member.tieBreaker().isGiven() : "alone without a tie-breaker";
+        raft = next;
+    }
+
+    /** Applies the settings of the cluster. */
+    public void tune(Map<String, String> settings) {
+        tuning = setup.underCluster().apply(settings);
+        liveness.setTiming(tuning.liveness());
+    }
+
+    /** Takes over the id that was reserved for the name of this node. */
+    public void rename(NodeId id) {
+        assert !member.inCluster() : "a member changes its id";
+        setup = setup.renamed(id);
+        viewChanged(topology.view()); // the other nodes depend on the id of this one
+    }
+
+    public void viewChanged(Set<NodeId> members) {
+        topology.viewChanged(members, self());
+        outbox.retainSendTimes(members::contains);
+    }
+
+    /** Records why the cluster does not admit this node. The node may ask again. */
+    public void refused(String why) {
+        if (!member.refusal().equals(Optional.of(why))) {
+            member.refused(why);
+            localEvents.add(
+                    EventType.DEGRADED,
+                    Severity.CRITICAL,
+                    setup.self().name(),
+                    "the cluster does not admit this node: " + why,
+                    Map.of("problem", why));
+            changes.changedNow();
+        }
+    }
+
+    /** Excludes this node from the cluster: it sends nothing until it is restarted. */
+    public void expelled(String why) {
+        member.exclude();
+        refused(why);
+    }
+
+    /** Returns whether this node will bootstrap its cluster, unless one already exists. */
+    public boolean willBootstrap() {
+        return !member.inCluster()
+                && !member.isExcluded()
+                && setup.arrival().first().isPresent();
+    }
+
+    public NodeId self() {
+        return setup.self().id();
+    }
+
+    /** Returns whether this node's copy of the node table contains its own row. */
+    public boolean isInTable() {
+        return state.table().find(self()).isPresent();
+    }
+
+    public boolean isLeader() {
+        return raft.leader().filter(self()::equals).isPresent() && raft.role() == RaftRole.LEADER;
+    }
+
+    /**
+     * Returns the leader, if one is known and not known to be lost. A voter forgets a lost leader when it starts an election; an observer starts
+     * none and keeps its name.
+     */
+    public Optional<NodeId> leader() {
+        boolean isOutdated = raft.role() == RaftRole.OBSERVER && !raft.quorum();
+        return isOutdated ? raft.leader().filter(liveness::isOnline) : raft.leader();
+    }
+
+    /** Returns whether a node is this one, or online as observed by this one. */
+    public boolean isOnline(NodeId id) {
+        return id.equals(self()) || liveness.isOnline(id);
+    }
+
+    /** Returns whether the latest failure decision on a node is that it is online. */
+    public boolean isOnlineInLog(NodeId id) {
+        return state.nodeCondition(id)
+                .filter(condition -> condition.state() == NodeState.ONLINE)
+                .isPresent();
+    }
+
+    /**
+     * Returns whether a node that has not been heard yet is probably running. If there is a view, the log counts only for nodes that have come
+     * online since this one started: it is outdated after a restart of the whole cluster.
+     */
+    public boolean isPresumedRunning(Peer peer) {
+        if (peer.state() != NodeState.UNKNOWN) {
+            return false;
+        }
+        long startedMillis = wallMillis() - clock.uptimeNanos() / 1_000_000;
+        return topology.view().contains(peer.id())
+                || state.nodeCondition(peer.id())
+                        .filter(condition -> condition.state() == NodeState.ONLINE)
+                        .filter(condition ->
+                                topology.otherNodes().isEmpty() || condition.sinceMillis() >= startedMillis)
+                        .isPresent();
+    }
+
+    /** Returns whether a message of a node has arrived within the time after which it would be suspect. */
+    public boolean wasHeardRecently(Peer peer) {
+        return peer.wasHeardAfter(nanos() - tuning.liveness().suspect().toNanos());
+    }
+
+    /** Returns whether this node and the log disagree on whether a node is online. */
+    public boolean differsFromLog(Peer peer) {
+        return peer.state() != NodeState.UNKNOWN && differsFromLog(peer.id(), peer.state());
+    }
+
+    /** Returns whether an observed state and the log disagree on whether a node is online. */
+    public boolean differsFromLog(NodeId id, NodeState observed) {
+        return (observed == NodeState.ONLINE) != isOnlineInLog(id);
+    }
+
+    /** Returns by how many changes the table of another node is behind that of this one. */
+    public long lagOf(NodeFacts reported) {
+        return Math.max(0, state.table().version() - reported.version());
+    }
+
+    /** Returns the tie-breaker of a node; an unreachable one while it is not known. */
+    public TieBreakerPlace tieBreakerOf(NodeId id) {
+        return id.equals(self())
+                ? member.tieBreaker()
+                : peers.factsOf(id).map(NodeFacts::tieBreaker).orElse(TieBreakerPlace.AWAY);
+    }
+
+    public boolean isSynced() {
+        return member.isCaughtUp() && raft.quorum() && member.disk() == DiskState.WORKS;
+    }
+
+    public Optional<MaintenanceWindow> maintenance(NodeId id) {
+        return state.failureDecisions().maintenances().of(id, wallMillis());
+    }
+
+    public String nameOf(NodeId id) {
+        boolean isNewHere = id.equals(self()) && state.table().find(id).isEmpty();
+        return isNewHere ? setup.self().name() : state.nameOf(id);
+    }
+}

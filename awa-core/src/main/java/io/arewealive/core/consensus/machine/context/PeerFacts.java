@@ -1,0 +1,59 @@
+package io.arewealive.core.consensus.machine.context;
+
+import io.arewealive.core.consensus.step.DiskState;
+import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.node.NodeId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What other nodes have reported about themselves, and what this node has measured of them. */
+public final class PeerFacts {
+    private final Map<NodeId, Report> reports = new TreeMap<>();
+    private final Map<NodeId, RoundTrip> roundTrips = new HashMap<>();
+
+    /** The facts of a node, when it reported them, and by how many changes its table was behind then. */
+    public record Report(NodeId node, NodeFacts facts, long atNanos, long lag) {}
+
+    /** Replaces the facts of a node. Returns whether anything but time and log position has changed. */
+    public boolean reported(Report report) {
+        Report former = reports.put(report.node(), report);
+        return former == null || report.facts().differsFrom(former.facts());
+    }
+
+    public void measured(NodeId node, RoundTrip roundTrip) {
+        roundTrips.put(node, roundTrip);
+    }
+
+    /** Forgets all other nodes. */
+    public void retain(Set<NodeId> nodes) {
+        reports.keySet().retainAll(nodes);
+        roundTrips.keySet().retainAll(nodes);
+    }
+
+    /** Returns all reports in the order of the node ids. */
+    public Collection<Report> reports() {
+        return Collections.unmodifiableCollection(reports.values());
+    }
+
+    public Optional<Report> reportOf(NodeId node) {
+        return Optional.ofNullable(reports.get(node));
+    }
+
+    public Optional<NodeFacts> factsOf(NodeId node) {
+        return reportOf(node).map(Report::facts);
+    }
+
+    public Optional<RoundTrip> roundTripTo(NodeId node) {
+        return Optional.ofNullable(roundTrips.get(node));
+    }
+
+    /** Returns whether a node has not reported a failure of its disk. */
+    public boolean canWrite(NodeId node) {
+        return factsOf(node).filter(facts -> facts.disk() != DiskState.WORKS).isEmpty();
+    }
+}

@@ -1,0 +1,51 @@
+package io.arewealive.core.consensus.machine.context;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.node.NodeId;
+import java.util.Optional;
+
+/** Determines which features other nodes support. */
+public final class ProtocolVersions {
+    private final MachineContext context;
+
+    ProtocolVersions(MachineContext context) {
+        this.context = context;
+    }
+
+    /** Returns the protocol version of a node: as it reports itself, or as last recorded in the replicated state. */
+    public int of(NodeId id) {
+        if (id.equals(context.self())) {
+            return Protocol.VERSION;
+        }
+        return context.peers()
+                .factsOf(id)
+                .map(NodeFacts::protocol)
+                .orElseGet(() -> context.state().protocol(id));
+    }
+
+    /** Returns whether a node runs a version before this one. The first protocol version in the log also means "not recorded yet". */
+    public boolean isKnownToLack(NodeId id, int version) {
+        int known = of(id);
+        return known < version
+                && (known > Protocol.FIRST || context.peers().factsOf(id).isPresent());
+    }
+
+    /**
+     * Returns why a feature cannot be used yet: a node in the table is known not to support it. A node whose version is unknown does not
+     * count, because one that crashes while it joins would block the feature for ever.
+     *
+     * @param version the {@link Protocol} version that introduced the feature
+     */
+    public Optional<String> incompatibility(int version) {
+        return version == Protocol.FIRST
+                ? Optional.empty()
+                : context.state().table().view().nodes().stream()
+                        .filter(node -> isKnownToLack(node.id(), version))
+                        .findFirst()
+                        .map(node -> node.name()
+                                + " runs an older version of AWA, which does not support this yet; upgrade"
+                                + " all nodes first, or delete a node that does not return (awa node"
+                                + " delete)");
+    }
+}

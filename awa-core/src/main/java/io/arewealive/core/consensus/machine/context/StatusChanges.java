@@ -1,0 +1,81 @@
+package io.arewealive.core.consensus.machine.context;
+
+import io.arewealive.node.NodeId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+
+/** What has changed since the last snapshot of the node was published. Called from the node's loop only. */
+public final class StatusChanges {
+
+    private final Set<NodeId> rows = new HashSet<>();
+    private boolean affectsAllRows = true;
+    private boolean isPresent = true;
+    private boolean isUrgent = true;
+    private boolean isTableEdited;
+
+    /** Records a change that may affect the row of any node. */
+    public void changed() {
+        isPresent = true;
+        affectsAllRows = true;
+    }
+
+    /** Records the same, for publication in this step. */
+    public void changedNow() {
+        changed();
+        hurry();
+    }
+
+    /** Requests publication in this step and an update of the monitored nodes after rows of the node table were edited. */
+    public void tableEdited() {
+        hurry();
+        isTableEdited = true;
+    }
+
+    /** Requests the same after a change that may affect any node. */
+    public void tableChanged() {
+        changed();
+        tableEdited();
+    }
+
+    public boolean takeTableChanged() {
+        boolean taken = isTableEdited;
+        isTableEdited = false;
+        return taken;
+    }
+
+    /** Records a change that affects the rows of these nodes, which may be none, and anything outside the rows. */
+    public void addRows(Collection<NodeId> nodes) {
+        isPresent = true;
+        rows.addAll(nodes);
+    }
+
+    /** Requests publication in this step instead of within the normal interval. */
+    public void hurry() {
+        isUrgent = true;
+    }
+
+    public boolean isPresent() {
+        return isPresent;
+    }
+
+    public boolean isUrgent() {
+        return isUrgent;
+    }
+
+    public boolean affectsAllRows() {
+        return affectsAllRows;
+    }
+
+    public Set<NodeId> rows() {
+        return Collections.unmodifiableSet(rows);
+    }
+
+    public void clear() {
+        rows.clear();
+        affectsAllRows = false;
+        isPresent = false;
+        isUrgent = false;
+    }
+}

@@ -1,0 +1,66 @@
+package io.arewealive.core.consensus.machine.context;
+
+import io.arewealive.core.consensus.step.Now;
+import java.time.Duration;
+
+/** The time of the current step, and the pauses of this process. */
+public final class StepClock {
+    /** For how long after its start a node reports no pauses. */
+    public static final long STARTUP_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final long PAUSE_REPORT_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private final long startedNanos;
+    private Now now;
+    private long totalDelayNanos;
+    private long worstPauseNanos;
+    private long worstPauseAtNanos;
+
+    StepClock(Now start) {
+        startedNanos = start.nanos();
+        now = start;
+    }
+
+    /** Begins a step. */
+    public void advanceTo(Now next) {
+        assert next.nanos() - now.nanos() >= 0 : "the monotonic clock goes back";
+        now = next;
+    }
+
+    public Now now() {
+        return now;
+    }
+
+    public long startedNanos() {
+        return startedNanos;
+    }
+
+    public long uptimeNanos() {
+        return now.nanos() - startedNanos;
+    }
+
+    /** Records the delay of this step. Delays during startup do not count as pauses. */
+    public void stepDelayed(long lateNanos) {
+        totalDelayNanos += lateNanos;
+        boolean starting = uptimeNanos() < STARTUP_NANOS;
+        if (!starting && (lateNanos > worstPauseNanos || now.nanos() - worstPauseAtNanos > PAUSE_REPORT_NANOS)) {
+            worstPauseNanos = lateNanos;
+            worstPauseAtNanos = now.nanos();
+        }
+    }
+
+    /** Returns the total delay of all steps. */
+    public long totalDelayNanos() {
+        return totalDelayNanos;
+    }
+
+    /** Returns the monotonic time minus the total delay, so that pauses of this process do not count. */
+    public long activeNanos() {
+        return now.nanos() - totalDelayNanos;
+    }
+
+    /** Returns the longest delay within the last minute. */
+    public long recentPauseNanos() {
+        return now.nanos() - worstPauseAtNanos > PAUSE_REPORT_NANOS ? 0 : worstPauseNanos;
+    }
+}

@@ -1,0 +1,278 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.base.values.Units;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.discovery.FormationRules;
+import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.discovery.RowChange;
+import io.arewealive.core.consensus.machine.context.DiscoverySetup;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.MachinePart;
+import io.arewealive.core.consensus.machine.context.RaftPermission;
+import io.arewealive.core.consensus.machine.replication.Replication;
+import io.arewealive.core.consensus.step.DiskState;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * Registers this node in the discovery table, finds the other nodes there, and forms the cluster when {@link FormationRules} allow it. At
+ * most one request is pending. Called from the node's loop only.
+ */
+public final class DatabaseDiscovery implements MachinePart {
+    private static final int RENEWALS_PER_TIMEOUT = 5;
+    private static final long POLL_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long CONFLICT_JITTER_NANOS = Duration.ofMillis(40).toNanos();
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
+    private final MachineContext context;
+    private final DiscoverySetup setup;
+    private final Replication replication;
+    private final RandomGenerator random;
+    private final DiscoveryView view = new DiscoveryView();
+    private final DiscoveryEntries entries;
+    private final FormationRules rules;
+    private final SelfFencing selfFencing;
+    private Duration timeout;
+    private Optional<Request> pending = Optional.empty();
+    private Optional<ClusterEntry> claimed = Optional.empty();
+    private Optional<String> failure = Optional.empty();
+    private Optional<FormationRules.Obstacle> obstacle = Optional.empty();
+    private long lastRequest;
+    private long nextNanos;
+    private boolean wasSynced;
+    private boolean isRegistered;
+    private boolean isForming;
+
+    private record Request(long number, long sentNanos, boolean writes) {}
+
+    public DatabaseDiscovery(
+            MachineContext context, DiscoverySetup setup, Replication replication, RandomGenerator random) {
+        this.context = context;
+        this.setup = setup;
+        this.replication = replication;
+        this.random = random;
+        this.entries = new DiscoveryEntries(context, view, random);
+        this.rules = new FormationRules(setup.recover(), !context.setup().join().isEmpty());
+        this.selfFencing = new SelfFencing(context);
+        this.timeout = setup.timeout().apply(Map.of());
+        this.nextNanos = context.nanos();
+        context.discovery()
+                .begin(
+                        setup,
+                        view,
+                        !context.member().inCluster() && context.setup().join().isEmpty());
+    }
+
+    public void applySettings(Map<String, String> clusterSettings) {
+        timeout = setup.timeout().apply(clusterSettings);
+    }
+
+    /** Records a message from a node that belongs to a cluster. */
+    public void heard(NodeId node) {
+        view.heard(node, context.nanos());
+    }
+
+    /** Returns whether this node is writing the first state of a new epoch to its disk. It ignores other nodes meanwhile. */
+    public boolean isForming() {
+        return isForming;
+    }
+
+    /** The new epoch is on disk. Writing it may have taken so long that another one has begun, so this node registers again. */
+    public void formed() {
+        isForming = false;
+        isRegistered = false;
+        nextNanos = context.nanos();
+        updatePermission();
+    }
+
+    /** Restricts Raft as the table requires. Call before Raft processes the inputs of a step, because this process may have been paused. */
+    public void updatePermission() {
+        RaftPermission permission = isRegistered ? RaftPermission.ALL : RaftPermission.FOLLOW;
+        Optional<Problem> fenced = fencing();
+        if (fenced.isPresent()) {
+            permission = RaftPermission.NONE;
+            context.freshness().leasesLost(context.nanos());
+        }
+        if (permission != context.discovery().permission()) {
+            // A new epoch has log lines of its own.
+            fenced.filter(problem -> problem.severity() == Severity.CRITICAL).ifPresent(this::log);
+            context.discovery().permit(permission);
+            replication.updateCandidacy();
+            context.changes().changedNow();
+        }
+    }
+
+    public void tick() {
+        if (context.raft().quorum()) {
+            view.clusterActive(context.nanos());
+        }
+        if (deadlineNanos() > context.nanos()) {
+            return;
+        }
+        if (pending.isPresent()) {
+            failed("it has not answered for " + Units.format(REQUEST_TIMEOUT));
+            return;
+        }
+        List<RowChange> changes = view.isCurrent() ? nextChanges() : List.of();
+        wasSynced = context.isSynced();
+        pending = Optional.of(new Request(++lastRequest, context.nanos(), !changes.isEmpty()));
+        context.emit(new Effect.QueryDiscovery(lastRequest, changes));
+    }
+
+    @Override
+    public long deadlineNanos() {
+        if (isForming || context.member().isLeaving()) {
+            return Long.MAX_VALUE;
+        }
+        return pending.map(request -> request.sentNanos() + REQUEST_TIMEOUT.toNanos())
+                .orElse(wasSynced == context.isSynced() ? nextNanos : context.nanos());
+    }
+
+    private List<RowChange> nextChanges() {
+        entries.updateMembership();
+        InstanceEntry own = entries.own(timeout);
+        obstacle = context.raft().quorum()
+                ? Optional.empty()
+                : rules.obstacle(view, own, context.raft().membership());
+        boolean isTableCurrent = !context.member().inCluster()
+                || (!entries.isForeign()
+                        && view.cluster()
+                                .filter(entry -> !context.epoch().isAfter(entry.epoch()))
+                                .isPresent());
+        if (context.raft().quorum()
+                || obstacle.isPresent()
+                || !isTableCurrent
+                || context.member().disk() != DiskState.WORKS) {
+            return entries.renewal(own);
+        }
+        claimed = Optional.of(entries.nextCluster());
+        return entries.claim(claimed.get(), timeout);
+    }
+
+    public void answered(long number, DiscoveryAnswer answer) {
+        Optional<Request> request = pending.filter(each -> each.number() == number);
+        if (request.isEmpty()) {
+            return;
+        }
+        if (answer instanceof DiscoveryAnswer.Listed listed) {
+            listed(request.get(), listed);
+        } else {
+            failed(((DiscoveryAnswer.Failed) answer).reason());
+        }
+        updatePermission();
+    }
+
+    private void listed(Request request, DiscoveryAnswer.Listed listed) {
+        long now = context.nanos();
+        try {
+            view.read(listed.rows(), timeout, now);
+        } catch (IllegalArgumentException e) {
+            failed(String.valueOf(e.getMessage()));
+            return;
+        }
+        pending = Optional.empty();
+        if (request.writes() && listed.applied()) {
+            renewed(request);
+            nextNanos = now + (context.isSynced() ? timeout.toNanos() / RENEWALS_PER_TIMEOUT : POLL_NANOS);
+        } else {
+            nextNanos = now + (request.writes() ? random.nextLong(CONFLICT_JITTER_NANOS) : 0);
+        }
+        if (claimed.isPresent()
+                && claimed.equals(view.cluster())
+                && !entries.isForeign()) { // also if the answer to the claim was lost
+            isForming = true;
+            replication.pause();
+            context.emit(new Effect.FormCluster(claimed.get()));
+            claimed = Optional.empty();
+        }
+    }
+
+    private void renewed(Request request) {
+        isRegistered = true;
+        selfFencing.renewed(request.sentNanos(), view);
+        if (failure.isPresent()) {
+            failure = Optional.empty();
+            context.emit(new Effect.LogLine(Severity.INFO, "the table awa_discovery can be used again"));
+            context.changes().changedNow();
+        }
+        List<String> addresses = view.instances()
+                .filter(entry -> !entry.node().equals(context.self()))
+                .map(InstanceEntry::address)
+                .toList();
+        if (context.discovery().addressesRead(addresses)) {
+            context.changes().tableChanged();
+        }
+    }
+
+    private void failed(String reason) {
+        if (failure.isEmpty()) {
+            log(unavailable(reason));
+            context.changes().changedNow();
+        }
+        failure = Optional.of(reason);
+        pending = Optional.empty();
+        view.readFailed();
+        nextNanos = context.nanos() + 2 * POLL_NANOS;
+    }
+
+    private void log(Problem problem) {
+        context.emit(new Effect.LogLine(problem.severity(), problem.message() + "; " + problem.remedy()));
+    }
+
+    /** Returns what operators should know: why this node is fenced, cannot use the table, or does not form the cluster. */
+    public Optional<Problem> problem() {
+        return fencing()
+                .or(() -> failure.map(this::unavailable))
+                .or(() -> obstacle.filter(unused -> !context.raft().quorum())
+                        .map(waiting ->
+                                problem(Severity.WARNING, waiting.reason(), waiting.remedy() + loopbackHint())));
+    }
+
+    private String loopbackHint() {
+        return context.setup().isOnLoopback() && context.topology().view().size() <= 1
+                ? "; instances on several hosts need awa.security.keystore or awa.discovery.keys=database"
+                : "";
+    }
+
+    private Optional<Problem> fencing() {
+        if (entries.isForeign()) {
+            return fenced(
+                    Severity.CRITICAL,
+                    "the database names another cluster " + context.setup().cluster() + " than its data directory",
+                    "to join that cluster, restart this node with an empty data directory; to keep both, rename one (awa.cluster)");
+        }
+        if (entries.isSuperseded()) {
+            return fenced(Severity.WARNING, "the cluster is continuing in a new epoch", "it joins that automatically");
+        }
+        return setup.recover() && context.member().inCluster() && selfFencing.isRequired(timeout)
+                ? fenced(
+                        Severity.CRITICAL,
+                        "it reaches neither the database nor all other nodes, which may continue without it (awa.discovery.recover)",
+                        "restore the connection to the database or to the missing nodes")
+                : Optional.empty();
+    }
+
+    private static Optional<Problem> fenced(Severity severity, String reason, String remedy) {
+        return Optional.of(problem(severity, "this node takes no part in decisions: " + reason, remedy));
+    }
+
+    private Problem unavailable(String reason) {
+        return problem(
+                Severity.WARNING,
+                "the table awa_discovery cannot be used: " + reason,
+                "fix the cause; until then a running cluster continues, but new instances cannot join");
+    }
+
+    private static Problem problem(Severity severity, String message, String remedy) {
+        return new Problem(severity, "discovery", message, remedy);
+    }
+}

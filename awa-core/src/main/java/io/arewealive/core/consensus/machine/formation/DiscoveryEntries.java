@@ -1,0 +1,175 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.consensus.bootstrap.BootstrapConsensus;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.discovery.RowChange;
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.state.FencingTokens;
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/** Determines what this node writes to the discovery table. Called from the node's loop only. */
+final class DiscoveryEntries {
+    /** The column has 18 decimal digits. Revisions are random, so that a row that was deleted and inserted again has a new one. */
+    private static final long MAX_REVISION = 1L << 59;
+
+    private final MachineContext context;
+    private final DiscoveryView view;
+    private final RandomGenerator random;
+    private Optional<Epoch> memberOf = Optional.empty();
+
+    DiscoveryEntries(MachineContext context, DiscoveryView view, RandomGenerator random) {
+        this.context = context;
+        this.view = view;
+        this.random = random;
+    }
+
+    /** Returns whether the table names another cluster than that of this node, or another epoch of the same number. */
+    boolean isForeign() {
+        return context.member().inCluster()
+                && view.cluster()
+                        .filter(entry ->
+                                !entry.clusterId().equals(context.state().clusterId())
+                                        || entry.epoch().isRivalOf(context.epoch()))
+                        .isPresent();
+    }
+
+    /** Returns whether the table names a later epoch than that of this node. */
+    boolean isSuperseded() {
+        return context.member().inCluster()
+                && view.cluster()
+                        .filter(entry -> entry.epoch().isAfter(context.epoch()))
+                        .isPresent();
+    }
+
+    /** Notes that this node is a member, once it has caught up, or if it was one when its previous process ended. */
+    void updateMembership() {
+        boolean wasMember = view.cluster().isEmpty()
+                || isPermanent()
+                || view.instances()
+                        .anyMatch(entry -> entry.node().equals(context.self())
+                                && entry.progress().member()
+                                && entry.progress().epoch() == context.epoch().number());
+        if (context.raft().lastIndex() > 0 && (context.member().isCaughtUp() || wasMember)) {
+            memberOf = Optional.of(context.epoch());
+        }
+    }
+
+    /** Returns the current entry of this node. */
+    InstanceEntry own(Duration timeout) {
+        boolean hasData = context.raft().lastIndex() > 0 && !isForeign();
+        return entry(
+                timeout,
+                hasData && !isSuperseded() && context.raft().quorum(),
+                hasData
+                        ? new InstanceEntry.Progress(
+                                context.epoch().number(),
+                                memberOf.equals(Optional.of(context.epoch())),
+                                context.raft().commit(),
+                                context.raft().lastIndex())
+                        : InstanceEntry.Progress.NONE);
+    }
+
+    private InstanceEntry entry(Duration timeout, boolean quorum, InstanceEntry.Progress progress) {
+        return new InstanceEntry(
+                context.self(), context.setup().self().address(), isPermanent(), timeout, quorum, progress);
+    }
+
+    private boolean isPermanent() {
+        return context.setup().self().lifetime() == Lifetime.PERMANENT;
+    }
+
+    /**
+     * Returns the changes that renew the entry of this node. A node that registers with data also rewrites the entry of the cluster, so that
+     * a concurrent {@link #claim} which has not seen this node fails.
+     */
+    List<RowChange> renewal(InstanceEntry own) {
+        List<RowChange> changes = new ArrayList<>(List.of(put(own)));
+        if (own.hasData()) {
+            ClusterEntry cluster = own.quorum() ? currentCluster().withStop(OptionalLong.empty()) : currentCluster();
+            if (view.rowOf(own.node()).isEmpty() || !view.cluster().equals(Optional.of(cluster))) {
+                changes.add(put(cluster));
+            }
+        }
+        if (context.isLeader() && own.quorum()) {
+            changes.addAll(deleteGone(node -> context.state().table().find(node).isEmpty()));
+        }
+        return changes;
+    }
+
+    /** Returns the stored entry, or a new one if it is missing, from a backup, or far behind the fencing tokens. */
+    private ClusterEntry currentCluster() {
+        return view.cluster()
+                .filter(stored -> isSuperseded()
+                        || (stored.epoch().equals(context.epoch())
+                                && lastToken() - stored.tokenFloor() < KvState.MAX_LOST_GRANTS / 2))
+                .orElseGet(() -> new ClusterEntry(context.state().clusterId(), context.epoch(), lastToken()));
+    }
+
+    private long lastToken() {
+        return Math.max(
+                context.state().kv().totals().lastLease(),
+                view.cluster().map(ClusterEntry::tokenFloor).orElse(0L));
+    }
+
+    /** Returns the entry of the cluster that this node would form. */
+    ClusterEntry nextCluster() {
+        UUID unique = BootstrapConsensus.newClusterId(random);
+        long floor = Math.max(lastToken() + KvState.MAX_LOST_GRANTS, FencingTokens.floorAt(context.wallMillis()));
+        // A node that has left its row behind may have worked after the recorded stop.
+        boolean allStoppedCleanly = deleteGone(node -> true).isEmpty();
+        return view.cluster()
+                .map(stored -> new ClusterEntry(
+                        stored.clusterId(),
+                        stored.epoch().next(unique),
+                        floor,
+                        allStoppedCleanly ? stored.stoppedMillis() : OptionalLong.empty()))
+                .orElseGet(() -> new ClusterEntry(unique, Epoch.FIRST, floor));
+    }
+
+    /** Returns the changes that let this node form the cluster. They fail if a node that seemed gone has renewed its entry meanwhile. */
+    List<RowChange> claim(ClusterEntry next, Duration timeout) {
+        List<RowChange> changes = new ArrayList<>(deleteGone(node -> true));
+        changes.add(put(next));
+        changes.add(
+                put(entry(timeout, true, new InstanceEntry.Progress(next.epoch().number(), true, 0, 0))));
+        return changes;
+    }
+
+    private List<RowChange> deleteGone(Predicate<NodeId> which) {
+        return view.instances()
+                .map(InstanceEntry::node)
+                .filter(node -> !node.equals(context.self()) && view.isGone(node) && which.test(node))
+                .flatMap(node -> view.rowOf(node).stream())
+                .map(RowChange::delete)
+                .toList();
+    }
+
+    private RowChange put(InstanceEntry own) {
+        return put(
+                InstanceEntry.keyOf(own.node()),
+                view.rowOf(own.node()).map(DiscoveryRow::revision).orElse(RowChange.ABSENT),
+                own.content());
+    }
+
+    private RowChange put(ClusterEntry cluster) {
+        return put(ClusterEntry.KEY, view.clusterRevision(), cluster.content());
+    }
+
+    private RowChange put(String key, long expectedRevision, String content) {
+        return RowChange.put(expectedRevision, new DiscoveryRow(key, random.nextLong(1, MAX_REVISION), content));
+    }
+}

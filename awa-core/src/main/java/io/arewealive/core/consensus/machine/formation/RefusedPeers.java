@@ -1,0 +1,169 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.consensus.step.RefusalCause;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Counts refused messages of the last minute by sender and cause.
+ *
+ * <p>Unauthenticated peers must not fill the log or the status: the status shows one problem for each combination of peer and kind of cause, and
+ * a single one for all beyond {@value #MAX_CAUSES}; the log contains one line per minute for each kind. Called from the node's loop only.
+ */
+public final class RefusedPeers {
+
+    private static final long RETENTION_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final int MAX_CAUSES = 16;
+    private static final String OTHER_PEERS = "other peers";
+    private static final int MAX_TEXT_LENGTH = 300;
+    private static final String OWN_KEYS_REMEDY =
+            "copy cluster.p12 and cluster.password to this node from one in the cluster"
+                    + " (awa init --from); a server with keys reloads them within seconds, without a restart";
+
+    private final Map<String, Refusal> byCause = new LinkedHashMap<>();
+    private final Map<String, Report> reportedByKind = new HashMap<>();
+
+    /** The last log line about a kind of cause, and the number of refused messages since. */
+    private record Report(long nanos, long suppressed) {}
+
+    private static final class Refusal {
+        private final String from;
+        private String why = "";
+        private long count;
+        private long lastNanos;
+
+        private Refusal(String from) {
+            this.from = from;
+        }
+
+        private boolean isAboutKeys() {
+            return isAboutMissingKeys() || RefusalCause.of(why) == RefusalCause.KEYS;
+        }
+
+        private boolean isAboutName() {
+            return RefusalCause.of(why) == RefusalCause.ANOTHER_NAME;
+        }
+
+        private boolean isAboutMissingKeys() {
+            return RefusalCause.of(why) == RefusalCause.NO_KEYS;
+        }
+
+        private String remedy(boolean isJoined) {
+            if (isAboutMissingKeys()) {
+                return "set awa.security.keystore on this node to the keys of its cluster (awa init --from), or find"
+                        + " out who that is";
+            }
+            if (isAboutName() && isJoined) {
+                return "find out what runs there; it has the address of a node of this cluster";
+            }
+            if (isAboutName()) {
+                return "set awa.cluster on this node to the name of its cluster, or correct awa.join; then start it again";
+            }
+            if (RefusalCause.of(why) == RefusalCause.ANOTHER_CLUSTER) {
+                return "two clusters have this name: rename one of them (awa.cluster), or stop the servers of"
+                        + " the one that should not exist, and start them with empty data directories and --join";
+            }
+            return isAboutKeys()
+                    ? "give that node the cluster's cluster.p12, or find out who it is"
+                    : "check which cluster and which version that process belongs to";
+        }
+    }
+
+    /** Records a refused message. Returns a line for the log if one is due. */
+    public Optional<String> add(String from, String why, long nowNanos) {
+        expire(nowNanos);
+        String peer = host(from);
+        String cause = peer + " " + kind(why);
+        if (!byCause.containsKey(cause) && byCause.size() >= MAX_CAUSES) {
+            peer = OTHER_PEERS;
+            cause = OTHER_PEERS;
+        }
+        String shown = peer;
+        Refusal refusal = byCause.computeIfAbsent(cause, unused -> new Refusal(shown));
+        refusal.why = why.length() > MAX_TEXT_LENGTH ? why.substring(0, MAX_TEXT_LENGTH) + "..." : why;
+        refusal.count++;
+        refusal.lastNanos = nowNanos;
+        return logLine(host(from) + ": " + refusal.why, kind(why), nowNanos);
+    }
+
+    private Optional<String> logLine(String last, String kind, long nowNanos) {
+        Report lastReport = reportedByKind.get(kind);
+        if (lastReport != null && nowNanos - lastReport.nanos() < RETENTION_NANOS) {
+            reportedByKind.put(kind, new Report(lastReport.nanos(), lastReport.suppressed() + 1));
+            return Optional.empty();
+        }
+        reportedByKind.put(kind, new Report(nowNanos, 0));
+        return Optional.of(
+                lastReport == null || lastReport.suppressed() == 0
+                        ? "refused a message from " + last
+                        : "refused " + (lastReport.suppressed() + 1)
+                                + " messages since the last such line, the last one from " + last);
+    }
+
+    /**
+     * Adds the problems to show in the status.
+     *
+     * @param isAlone whether this node hears no other node, so that its own keys are probably wrong
+     * @param isJoined whether this node is in a cluster
+     */
+    public void problems(List<Problem> found, long nowNanos, boolean isAlone, boolean isJoined) {
+        expire(nowNanos);
+        for (Refusal refusal : byCause.values()) {
+            String repetitions = refusal.count > 1 ? " (" + refusal.count + " times)" : "";
+            found.add(new Problem(
+                    Severity.WARNING,
+                    "network",
+                    "refused messages from " + refusal.from + ": " + refusal.why + repetitions,
+                    isAlone && refusal.isAboutKeys() && !refusal.isAboutMissingKeys()
+                            ? OWN_KEYS_REMEDY
+                            : refusal.remedy(isJoined && !isAlone)));
+        }
+    }
+
+    /** For an isolated node, returns a peer that it refuses, or that refuses it, because of different keys or cluster names. */
+    Optional<Problem> mismatch() {
+        return byCause.values().stream()
+                .filter(refusal -> refusal.isAboutKeys() || refusal.isAboutName())
+                .map(refusal -> new Problem(
+                        Severity.WARNING,
+                        "network",
+                        "cannot communicate with " + refusal.from + ": " + refusal.why,
+                        refusal.isAboutKeys() && !refusal.isAboutMissingKeys()
+                                ? OWN_KEYS_REMEDY
+                                : refusal.remedy(false)))
+                .findFirst();
+    }
+
+    /** Returns whether messages from this host are refused because of its keys. */
+    public boolean hasOtherKeys(String host) {
+        return byCause.values().stream().anyMatch(refusal -> refusal.isAboutKeys() && refusal.from.equals(host));
+    }
+
+    private void expire(long nowNanos) {
+        for (Iterator<Refusal> each = byCause.values().iterator(); each.hasNext(); ) {
+            if (nowNanos - each.next().lastNanos > RETENTION_NANOS) {
+                each.remove();
+            }
+        }
+    }
+
+    /** Returns the kind of a cause: its text up to the first colon. */
+    private static String kind(String why) {
+        int end = why.indexOf(':');
+        return end < 0 ? why.substring(0, Math.min(why.length(), 40)) : why.substring(0, end);
+    }
+
+    /** Removes the port, which differs for each connection. */
+    private static String host(String from) {
+        return from.length() > MAX_TEXT_LENGTH
+                ? from.substring(0, MAX_TEXT_LENGTH)
+                : from.replaceFirst(":[0-9]{1,5}$", "");
+    }
+}

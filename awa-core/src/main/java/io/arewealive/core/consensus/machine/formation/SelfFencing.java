@@ -1,0 +1,57 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.RoundTrip;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Detects that another node may be about to continue without this one, in a cluster that recovers automatically.
+ *
+ * <p>That node waits until it has had no sign of this one for the whole timeout, neither in the database nor on the network. This node stops
+ * after half of it, which leaves the other half for its leases to end. Called from the node's loop only.
+ */
+final class SelfFencing {
+    private final MachineContext context;
+    private final Map<NodeId, Long> knownSinceNanos = new HashMap<>();
+    private long renewedNanos;
+    private boolean hasUnmonitoredNode;
+
+    SelfFencing(MachineContext context) {
+        this.context = context;
+        this.renewedNanos = context.nanos();
+    }
+
+    /** Records that the database has confirmed a renewal that was sent at this time. */
+    void renewed(long sentNanos, DiscoveryView view) {
+        renewedNanos = sentNanos;
+        hasUnmonitoredNode = view.instances()
+                .anyMatch(entry -> !entry.quorum()
+                        && entry.hasData()
+                        && !entry.node().equals(context.self())
+                        && context.state().table().find(entry.node()).isEmpty());
+        knownSinceNanos.clear();
+        context.liveness().peers().forEach(peer -> knownSinceNanos.put(peer.id(), sentNanos));
+    }
+
+    boolean isRequired(Duration timeout) {
+        long oldest = context.nanos() - timeout.toNanos() / 2;
+        return renewedNanos - oldest < 0
+                && (hasUnmonitoredNode
+                        || context.liveness().peers().stream()
+                                .anyMatch(peer ->
+                                        peer.state() != NodeState.LEFT && lastContactNanos(peer.id()) - oldest < 0));
+    }
+
+    /** Returns when a node has last received a message of this one. Only its reply proves that. */
+    private long lastContactNanos(NodeId node) {
+        return context.peers()
+                .roundTripTo(node)
+                .map(RoundTrip::sentNanos)
+                .orElseGet(() -> knownSinceNanos.computeIfAbsent(node, joined -> context.nanos()));
+    }
+}

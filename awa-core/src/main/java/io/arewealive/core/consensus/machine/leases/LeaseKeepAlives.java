@@ -1,0 +1,231 @@
+package io.arewealive.core.consensus.machine.leases;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.CommandResult;
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.MachinePart;
+import io.arewealive.core.consensus.machine.context.RaftPermission;
+import io.arewealive.core.consensus.raft.RaftInput;
+import io.arewealive.core.consensus.state.ClusterState.Applied;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.LeaseMessage;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Renews the leases of leaderships without log entries, so that an idle cluster does not write to its disks.
+ *
+ * <p>The Raft leader restarts the time of the leases, and replies when a quorum has answered its next heartbeat. A later leader therefore knows that
+ * no keep-alive was confirmed after its voters last heard from a leader ({@link LeaderSilences}). Whenever a keep-alive is not possible, is refused
+ * or remains unanswered, the renewal is written to the log instead. Called from the node's loop only.
+ */
+public final class LeaseKeepAlives implements MachinePart {
+
+    /** For how long after a renewal in the log its lease may be kept alive. A new leader extends no lease by more than this. */
+    static final long MAX_UNLOGGED_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** A renewal may wait for a heartbeat only if its timeout lasts this many of them. */
+    private static final int MIN_TIMEOUT_HEARTBEATS = 8;
+
+    private static final int REPLY_TIMEOUT_HEARTBEATS = 2;
+    private static final int MAX_PENDING = 10_000;
+    /** Tokens above this value belong to keep-alives, unless they belong to {@code LinearReads}. */
+    private static final long FIRST_TOKEN = 1L << 61;
+
+    private record Renewal(Input.Submit request, long sinceNanos) {}
+
+    private record Requester(NodeId node, long number) {}
+
+    private final MachineContext context;
+    private final CommandSubmissions submissions;
+    private final LeaseExpiry expiry;
+
+    /** The keep-alives of this node that wait for a reply, by their numbers, the oldest first. */
+    private final Map<Long, Renewal> pending = new LinkedHashMap<>();
+    /** When this node submitted each of its renewals to the log, until it is applied. */
+    private final Map<CommandId, Long> submittedNanos = new BoundedMap<>(MAX_PENDING);
+    /** When this node submitted the latest applied renewal of each lease. */
+    private final Map<Long, Long> loggedNanos = new BoundedMap<>(KvState.MAX_LEASES);
+    /** On the leader, the keep-alives that wait for a quorum, by their tokens. */
+    private final Map<Long, Requester> unconfirmed = new HashMap<>();
+
+    /** When another entry was last applied or a keep-alive failed. The next one would probably fail, too, and only delay its renewal. */
+    private long busyNanos;
+
+    private long lastNumber;
+    private long lastToken = FIRST_TOKEN;
+
+    public LeaseKeepAlives(MachineContext context, CommandSubmissions submissions, LeaseExpiry expiry) {
+        this.context = context;
+        this.submissions = submissions;
+        this.expiry = expiry;
+        this.busyNanos = context.nanos();
+        this.lastNumber = context.setup().incarnation() << Integer.SIZE; // replies to earlier starts may still arrive
+    }
+
+    /** Returns whether a command is a renewal by this node's own leader election. */
+    public boolean handles(Input.Submit request) {
+        return KvKeys.isOwnAuthor(request.author()) && request.command().isRenewal();
+    }
+
+    /** Renews leases for a caller on this node, with or without the log. */
+    public void renew(Input.Submit request) {
+        var renewal = new Renewal(request, context.nanos());
+        Optional<NodeId> leader = context.leader().filter(node -> mayBypassLog(request));
+        if (leader.isEmpty()) {
+            writeToLog(renewal);
+            return;
+        }
+        var keepAlive =
+                new LeaseMessage.KeepAlive(++lastNumber, request.command().renewedLeases());
+        pending.put(keepAlive.number(), renewal);
+        send(leader.get(), keepAlive);
+    }
+
+    private boolean mayBypassLog(Input.Submit request) {
+        return context.isSynced()
+                && context.discovery().permission() == RaftPermission.ALL
+                && pending.size() < MAX_PENDING
+                && context.nanos() - busyNanos >= request.timeoutNanos()
+                && request.timeoutNanos() >= MIN_TIMEOUT_HEARTBEATS * heartbeatNanos()
+                && request.command().renewedLeases().stream().allMatch(this::wasLoggedRecently)
+                && isSupported();
+    }
+
+    private boolean wasLoggedRecently(Long lease) {
+        Long logged = loggedNanos.get(lease);
+        return logged != null && context.nanos() - logged < MAX_UNLOGGED_NANOS;
+    }
+
+    /** Any node may become the leader, and must know then that the log does not contain all renewals. */
+    private boolean isSupported() {
+        return context.versions().incompatibility(Protocol.KEEP_ALIVES).isEmpty();
+    }
+
+    private void writeToLog(Renewal renewal) {
+        Input.Submit request = renewal.request();
+        long left = request.timeoutNanos() - (context.nanos() - renewal.sinceNanos());
+        submittedNanos.putIfAbsent(request.commandId(), context.nanos());
+        submissions.submit(new Input.Submit(
+                request.token(), request.commandId(), request.author(), request.command(), Math.max(0, left)));
+    }
+
+    /** An entry was applied on this node. */
+    public void applied(Applied applied) {
+        if (!applied.affectsOnlyLeases()) {
+            busyNanos = context.nanos();
+        }
+        applied.outcome()
+                .map(outcome -> submittedNanos.remove(outcome.commandId()))
+                .ifPresent(nanos -> applied.leases().stream()
+                        .filter(context.state().kv()::holdsLeadership)
+                        .forEach(lease -> loggedNanos.put(lease, nanos)));
+    }
+
+    /** Handles a message of another node, or of this one if it is the leader. */
+    public void received(NodeId from, LeaseMessage message) {
+        if (message instanceof LeaseMessage.KeepAlive keepAlive) {
+            requested(new Requester(from, keepAlive.number()), keepAlive.leases());
+        } else if (message instanceof LeaseMessage.KeepAliveReply reply) {
+            answered(reply);
+        } else if (message instanceof LeaseMessage.LeaderSilence silence) {
+            expiry.silenceReported(from, silence);
+        } else {
+            throw new AssertionError("unhandled " + message);
+        }
+    }
+
+    /** An entry that is not applied yet may end one of the leases. A log that has such entries is being written anyway. */
+    private void requested(Requester requester, List<Long> leases) {
+        boolean isLogIdle = context.raft().applied() == context.raft().lastIndex();
+        if (context.isLeader() && isLogIdle && isSupported() && expiry.restart(leases)) {
+            unconfirmed.put(++lastToken, requester);
+            context.outbox().toRaft(new RaftInput.Read(lastToken, false));
+        } else {
+            reply(requester, false);
+        }
+    }
+
+    /** Raft has confirmed or rejected a read. Returns whether its token belongs to a keep-alive. */
+    public boolean readEnded(long token, boolean isConfirmed) {
+        Requester requester = unconfirmed.remove(token);
+        if (requester != null) {
+            reply(
+                    requester,
+                    isConfirmed && !context.raft().isAlone()); // the other node of the pair would not know of it
+        }
+        return requester != null;
+    }
+
+    private void reply(Requester requester, boolean isConfirmed) {
+        send(requester.node(), new LeaseMessage.KeepAliveReply(requester.number(), isConfirmed));
+    }
+
+    private void send(NodeId to, LeaseMessage message) {
+        if (to.equals(context.self())) {
+            received(to, message);
+        } else {
+            context.send(to, message);
+        }
+    }
+
+    private void answered(LeaseMessage.KeepAliveReply reply) {
+        Renewal renewal = pending.remove(reply.number());
+        if (renewal != null && reply.confirmed()) {
+            var done = new CommandResult(
+                    CommandResult.Code.DONE, context.state().kv().totals().revision(), 0, "");
+            context.emit(new Effect.CommandDone(
+                    renewal.request().token(), done.outcome(renewal.request().commandId(), false)));
+        } else if (renewal != null) {
+            failed(renewal);
+        }
+    }
+
+    private void failed(Renewal renewal) {
+        busyNanos = context.nanos();
+        writeToLog(renewal);
+    }
+
+    /** Writes the pending renewals to the log after a change of the role or the leader, because the previous leader may not reply. */
+    public void leaderChanged() {
+        pending.values().forEach(this::failed);
+        pending.clear();
+    }
+
+    @Override
+    public void resetForEpoch() {
+        submittedNanos.clear();
+        loggedNanos.clear();
+        unconfirmed.clear();
+        leaderChanged();
+    }
+
+    /** Writes the renewals to the log whose keep-alives have not been answered in time. */
+    public void tick() {
+        while (!pending.isEmpty() && deadlineNanos() - context.nanos() <= 0) {
+            failed(pending.remove(pending.keySet().iterator().next()));
+        }
+    }
+
+    @Override
+    public long deadlineNanos() {
+        return pending.isEmpty()
+                ? Long.MAX_VALUE
+                : pending.values().iterator().next().sinceNanos() + REPLY_TIMEOUT_HEARTBEATS * heartbeatNanos();
+    }
+
+    private long heartbeatNanos() {
+        return context.tuning().raft().heartbeat().toNanos();
+    }
+}

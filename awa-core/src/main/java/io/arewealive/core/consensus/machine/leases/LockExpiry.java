@@ -1,0 +1,167 @@
+package io.arewealive.core.consensus.machine.leases;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.keyvalue.KvState.Term;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.step.Now;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Ends locks on time. {@link LeaseExpiry} alone would end them late: it adds a margin, and counts again after each restart.
+ *
+ * <p>The Raft leader stores when a lock ends by the fastest wall clock, and expires it when the slowest one has passed that time. A node also
+ * follows the time by its monotonic clock from when it learns of the lock, so that a jump of all clocks does not end it early. The end is an
+ * ordinary key, bound to the lease of the lock, with the value {@code RENEWALS@MILLIS}.
+ *
+ * <p>Called from the node's loop only.
+ */
+final class LockExpiry {
+
+    private static final Pattern END = Pattern.compile("(\\d{1,18})@(\\d{1,18})");
+    private static final long RETRY_MILLIS = 2_000;
+    private static final long CLOCK_POLL_MILLIS = 200;
+    private static final long MAX_WAIT_MILLIS = 10_000;
+    /** Covers the fractions of milliseconds that the clocks and their measurements omit. */
+    private static final long ROUNDING_MILLIS = 3;
+
+    private static final int MAX_PER_STEP = 500;
+
+    /**
+     * A lock, and when this node learned of its grant or latest renewal.
+     *
+     * @param isReplayed whether that happened while the node caught up with the log, possibly long after the event
+     */
+    private record KnownLock(Term term, Now learned, boolean isReplayed) {}
+
+    private record Check(long atNanos, KnownLock lock) {}
+
+    private final MachineContext context;
+    private final Consumer<Command> submit;
+    private final Map<Long, KnownLock> locks = new HashMap<>();
+    private final PriorityQueue<Check> checks = new PriorityQueue<>(Comparator.comparingLong(Check::atNanos));
+    private Epoch epoch = Epoch.FIRST;
+
+    LockExpiry(MachineContext context, Consumer<Command> submit) {
+        this.context = context;
+        this.submit = submit;
+    }
+
+    /** A lease has been granted or renewed. */
+    void applied(long lease) {
+        forgetEarlierEpoch();
+        context.state()
+                .kv()
+                .term(lease)
+                .filter(this::isLock)
+                .ifPresent(term -> follow(new KnownLock(
+                        term, context.clock().now(), !context.member().isCaughtUp())));
+    }
+
+    /** Checks all locks, including those from a snapshot. */
+    void becomeLeader() {
+        forgetEarlierEpoch();
+        checks.clear();
+        context.state().kv().terms().stream().filter(this::isLock).forEach(term -> {
+            KnownLock known = locks.get(term.lease());
+            follow(
+                    known != null && known.term().equals(term)
+                            ? known
+                            : new KnownLock(term, context.clock().now(), true));
+        });
+    }
+
+    void forgetEnded() {
+        locks.values().removeIf(lock -> !isCurrent(lock));
+        checks.removeIf(check -> !isCurrent(check.lock()));
+    }
+
+    private void forgetEarlierEpoch() {
+        if (!epoch.equals(context.epoch())) {
+            epoch = context.epoch();
+            locks.clear();
+            checks.clear();
+        }
+    }
+
+    private boolean isLock(Term term) {
+        return context.state().kv().findLock(term.lease()).isPresent();
+    }
+
+    private boolean isCurrent(KnownLock lock) {
+        return context.state().kv().term(lock.term().lease()).equals(Optional.of(lock.term()));
+    }
+
+    private void follow(KnownLock lock) {
+        locks.put(lock.term().lease(), lock);
+        if (context.isLeader()) {
+            checks.add(new Check(context.nanos(), lock));
+        }
+    }
+
+    /** Called on the leader only. */
+    void tick() {
+        for (int i = 0; i < MAX_PER_STEP && deadlineNanos() <= context.nanos(); i++) {
+            KnownLock lock = checks.remove().lock();
+            Optional<String> name = context.state().kv().findLock(lock.term().lease());
+            if (name.isPresent() && isCurrent(lock)) {
+                long waitMillis = ClockRange.of(context)
+                        .filter(clocks -> context.member().isCaughtUp())
+                        .map(clocks -> check(lock, KvKeys.OWN + KvState.LOCK_ENDS + name.get(), clocks))
+                        .orElse(CLOCK_POLL_MILLIS);
+                checks.add(new Check(context.nanos() + waitMillis * 1_000_000, lock));
+            } else {
+                locks.remove(lock.term().lease(), lock);
+            }
+        }
+    }
+
+    /** Stores the end of the lock, or expires it. Returns the milliseconds until the next check. */
+    private long check(KnownLock lock, String key, ClockRange clocks) {
+        Term term = lock.term();
+        long knownMillis = (context.nanos() - lock.learned().nanos()) / 1_000_000;
+        Optional<Long> stored = findEnd(key, term);
+        if (stored.isEmpty()
+                && context.versions().incompatibility(Protocol.LOCK_ENDS).isPresent()) {
+            return MAX_WAIT_MILLIS;
+        }
+        if (stored.isEmpty()) {
+            long end = Math.max(0, clocks.latestMillis() + term.millis() - knownMillis + ROUNDING_MILLIS);
+            submit.accept(
+                    new Command.Write(new KvWrite.Set(key, KvValue.of(term.renewals() + "@" + end), term.lease())));
+            return RETRY_MILLIS;
+        }
+        long leftWhenLearned = lock.isReplayed() ? stored.get() - lock.learned().wallMillis() : term.millis();
+        long left = Math.max(leftWhenLearned - knownMillis, stored.get() - clocks.earliestMillis());
+        if (left > 0) {
+            return Math.min(left, MAX_WAIT_MILLIS);
+        }
+        submit.accept(new Command.ExpireLease(term.lease(), term.renewals()));
+        return RETRY_MILLIS;
+    }
+
+    private Optional<Long> findEnd(String key, Term term) {
+        return context.state()
+                .kv()
+                .find(key)
+                .filter(entry -> entry.lease() == term.lease())
+                .map(entry -> END.matcher(entry.value().text()))
+                .filter(end -> end.matches() && Long.parseLong(end.group(1)) == term.renewals())
+                .map(end -> Long.parseLong(end.group(2)));
+    }
+
+    long deadlineNanos() {
+        return checks.isEmpty() ? Long.MAX_VALUE : checks.element().atNanos();
+    }
+}

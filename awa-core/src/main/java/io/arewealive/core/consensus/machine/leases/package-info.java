@@ -1,0 +1,5 @@
+/** Keeps leases alive, and ends leases and locks on time. */
+@NullMarked
+package io.arewealive.core.consensus.machine.leases;
+
+import org.jspecify.annotations.NullMarked;

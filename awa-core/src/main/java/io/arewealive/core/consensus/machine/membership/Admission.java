@@ -1,0 +1,107 @@
+package io.arewealive.core.consensus.machine.membership;
+
+import io.arewealive.core.consensus.machine.commands.CommandClient;
+import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.nodetable.TableEdit;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.Message.JoinResult;
+import io.arewealive.node.Node;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Admits nodes to the cluster and rejects those that no longer belong to it. Called from the node's loop only. */
+public final class Admission {
+
+    private static final long JOIN_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long REPEAT_NANOS = Duration.ofMillis(500).toNanos();
+    private static final int MAX_REPORTED = 1_000;
+
+    private final MachineContext context;
+    private final CommandSubmissions submissions;
+    private final Map<NodeId, Long> reportedNanos = new HashMap<>();
+
+    public Admission(MachineContext context, CommandSubmissions submissions) {
+        this.context = context;
+        this.submissions = submissions;
+    }
+
+    /** Handles a request to join. */
+    public void joinRequested(NodeId from, Message.Join join) {
+        Node self = join.self();
+        if (!self.id().equals(from)) {
+            reply(from, JoinResult.REFUSED, "the node id in the request differs from that of its sender");
+            return;
+        }
+        Optional<NodeId> adopted = context.state().table().adopted(from);
+        if (adopted.isPresent() && context.state().table().find(adopted.get()).isPresent()) {
+            reply(from, JoinResult.ADOPT, adopted.get().toString());
+        } else if (context.state().table().find(from).filter(self::equals).isPresent()) {
+            reply(from, JoinResult.IN, "");
+        } else if (!isNameOfNewMember(self)) {
+            submissions.submit(
+                    new Envelope(
+                            submissions.newCommandId(),
+                            context.wallMillis(),
+                            "node:" + self.name(),
+                            new Command.Edit(new TableEdit.Announce(self, join.replace()))),
+                    new CommandClient.Joiner(from),
+                    JOIN_TIMEOUT_NANOS);
+        }
+    }
+
+    /**
+     * Returns whether another node has the name and is running, which the log does not say yet. It would count as gone and be replaced, so the
+     * request is ignored until it is repeated.
+     */
+    private boolean isNameOfNewMember(Node joining) {
+        return context.state()
+                .table()
+                .view()
+                .find(joining.name())
+                .map(Node::id)
+                .filter(id -> !id.equals(joining.id())
+                        && context.state().nodeCondition(id).isEmpty())
+                .filter(id -> context.isOnline(id) || context.topology().view().contains(id))
+                .isPresent();
+    }
+
+    /**
+     * Returns whether messages of this node are ignored because it no longer belongs to the cluster. The leader, whose knowledge is the most
+     * recent, also notifies the node. A node that still votes is heard until it has been replaced as a voter.
+     */
+    public boolean rejects(NodeId from) {
+        Optional<String> refusal = context.state().table().refusal(from);
+        if (refusal.isEmpty() || context.raft().membership().isVoter(from)) {
+            return false;
+        }
+        Long lastReported = reportedNanos.get(from);
+        if (context.isLeader() && (lastReported == null || context.nanos() - lastReported > REPEAT_NANOS)) {
+            if (reportedNanos.size() >= MAX_REPORTED) {
+                reportedNanos.clear();
+            }
+            reportedNanos.put(from, context.nanos());
+            reply(from, JoinResult.OUT, refusal.get());
+        }
+        return true;
+    }
+
+    /** Detects that this node itself was expelled, once it is synced and no longer a voter. */
+    public void tick() {
+        boolean settled = context.member().inCluster()
+                && context.isSynced()
+                && !context.raft().membership().isVoter(context.self());
+        if (settled && !context.member().isExcluded()) {
+            context.state().table().refusal(context.self()).ifPresent(context::expelled);
+        }
+    }
+
+    private void reply(NodeId to, JoinResult welcome, String message) {
+        context.send(to, new Message.JoinReply(context.state().clusterId(), welcome, message));
+    }
+}

@@ -1,0 +1,153 @@
+package io.arewealive.core.consensus.machine.membership;
+
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.MachinePart;
+import io.arewealive.core.consensus.machine.context.Quorum;
+import io.arewealive.core.consensus.machine.context.Roles;
+import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.raft.RaftInput;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.Message;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Stops this node gracefully: a leader transfers its leadership, a voter is replaced, and then all nodes are notified.
+ *
+ * <p>A permanent node remains a voter for its return unless a full node can replace it. A node that does not vote also notifies the leader and
+ * waits for a heartbeat interval, since it may already be a voter without knowing it. The node leaves in any case when its time is up or when
+ * there is no other node to replace it.
+ *
+ * <p>Called from the node's loop only.
+ */
+public final class GracefulLeave implements MachinePart {
+
+    private static final long REPEAT_NANOS = Duration.ofMillis(200).toNanos();
+    private static final long RECENT_CONTACT_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final MachineContext context;
+    private final LeaderDuties duties;
+    private final Quorum quorum;
+    private long token;
+    private long deadlineNanos;
+    private long nextNanos;
+    private OptionalLong announcedNanos = OptionalLong.empty();
+    private boolean active;
+    private boolean done;
+
+    public GracefulLeave(MachineContext context, LeaderDuties duties, Quorum quorum) {
+        this.context = context;
+        this.duties = duties;
+        this.quorum = quorum;
+    }
+
+    public void begin(long requestToken, long timeoutNanos) {
+        token = requestToken;
+        deadlineNanos = context.nanos() + timeoutNanos;
+        nextNanos = context.nanos();
+        active = true;
+        context.member().beginLeaving();
+    }
+
+    public void tick() {
+        if (!active || done) {
+            return;
+        }
+        boolean isReplaced = !context.raft().membership().isVoter(context.self()) && isAcknowledged();
+        boolean isIsolated = context.liveness().in(NodeState.ONLINE).isEmpty() || !quorum.isReachable();
+        if (!context.member().inCluster()
+                || isReplaced
+                || remainsVoter()
+                || isIsolated
+                || deadlineNanos - context.nanos() <= 0) {
+            done = true;
+            warn();
+            context.outbox().toRaft(new RaftInput.Stopping());
+            announceLeft();
+            context.emit(new Effect.LeaveDone(token));
+        } else if (nextNanos - context.nanos() <= 0) {
+            nextNanos = context.nanos() + REPEAT_NANOS;
+            if (context.isLeader()) {
+                duties.leaving(context.self(), context.setup().incarnation());
+            } else {
+                context.leader().ifPresent(this::announce);
+            }
+        }
+    }
+
+    /**
+     * Returns whether this node can stop and remain a voter: it will return, no node can replace it, and either another node is the leader or no
+     * other node can become it.
+     */
+    private boolean remainsVoter() {
+        Membership membership = context.raft().membership();
+        if (!membership.isVoter(context.self()) || membership.isJoint() || !Roles.keepsVote(context, context.self())) {
+            return false;
+        }
+        Set<NodeId> online = context.liveness().in(NodeState.ONLINE);
+        boolean hasSuccessor = context.state().table().view().nodes().stream()
+                .anyMatch(node -> online.contains(node.id())
+                        && node.votes().mayVote()
+                        && !node.witness()
+                        && !membership.isVoter(node.id()));
+        boolean othersVote = membership.voters().stream().anyMatch(online::contains);
+        return !hasSuccessor
+                && (context.isLeader() ? !othersVote : context.leader().isPresent());
+    }
+
+    /** Warns if the remaining nodes cannot decide anything without this one. */
+    private void warn() {
+        Set<NodeId> voters = context.raft().membership().voters();
+        Set<NodeId> online = context.liveness().in(NodeState.ONLINE);
+        long left = voters.stream().filter(online::contains).count();
+        if (voters.size() == 2 && context.member().tieBreaker().isReached()) {
+            return; // the other node continues alone
+        }
+        boolean endsQuorum = voters.contains(context.self()) && quorum.isReachable() && left <= voters.size() / 2;
+        if (endsQuorum && !online.isEmpty()) {
+            context.emit(new Effect.LogLine(
+                    Severity.WARNING,
+                    "this stop leaves the cluster without a quorum: " + left + " of " + voters.size()
+                            + " voters remain, " + (voters.size() / 2 + 1)
+                            + " are needed; writes are possible again when that many are running"));
+        }
+    }
+
+    /** In a large cluster, only the nodes that this one has been talking to are notified. The others learn it from the log. */
+    private void announceLeft() {
+        if (!context.topology().isLargeCluster()) {
+            context.emit(new Effect.Broadcast(new Message.Left()));
+            return;
+        }
+        for (NodeId node : context.liveness().nodes()) {
+            if (context.nanos() - context.outbox().lastSentNanos(node) < RECENT_CONTACT_NANOS
+                    || context.raft().leader().equals(Optional.of(node))) {
+                context.send(node, new Message.Left());
+            }
+        }
+    }
+
+    private void announce(NodeId leader) {
+        context.send(leader, new Message.Leaving());
+        if (announcedNanos.isEmpty()) {
+            announcedNanos = OptionalLong.of(context.nanos());
+        }
+    }
+
+    /** Returns whether the leader has had enough time to report that it has made this node a voter. */
+    private boolean isAcknowledged() {
+        long enough = Math.max(REPEAT_NANOS, context.tuning().liveness().beat().toNanos());
+        return context.leader().isEmpty()
+                || (announcedNanos.isPresent() && context.nanos() - announcedNanos.getAsLong() >= enough);
+    }
+
+    @Override
+    public long deadlineNanos() {
+        return active && !done ? Math.min(nextNanos, deadlineNanos) : Long.MAX_VALUE;
+    }
+}

@@ -1,0 +1,96 @@
+package io.arewealive.core.consensus.machine.membership;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.machine.commands.CommandClient;
+import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.nodetable.TableEdit;
+import io.arewealive.core.consensus.state.ClusterState.Applied;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.node.Node;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Keeps this node's own entry in the node table up to date. Called from the node's loop only. */
+public final class OwnRowUpdates {
+
+    private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final MachineContext context;
+    private final CommandSubmissions submissions;
+
+    private Optional<CommandId> pendingCommand = Optional.empty();
+    private long nextAttemptNanos;
+    private Optional<String> refusal = Optional.empty();
+
+    public OwnRowUpdates(MachineContext context, CommandSubmissions submissions) {
+        this.context = context;
+        this.submissions = submissions;
+
+        this.nextAttemptNanos = context.nanos();
+    }
+
+    /**
+     * Submits this node's entry if the table contains a different one. Waits until this node is synced, so that it compares with the current
+     * table.
+     */
+    public void tick() {
+        if (pendingCommand.isPresent() && !submissions.isPending(pendingCommand.get())) {
+            pendingCommand = Optional.empty();
+        }
+        if (!context.isSynced()
+                || context.member().isLeaving()
+                || pendingCommand.isPresent()
+                || nextAttemptNanos - context.nanos() > 0) {
+            return;
+        }
+        Node own = context.setup().self();
+        Optional<Node> row = context.state().table().find(own.id());
+        boolean same =
+                row.filter(r -> r.pinned() ? r.claimed() : isSame(r, own)).isPresent();
+        if (same) {
+            return;
+        }
+        nextAttemptNanos = context.nanos() + RETRY_NANOS;
+        CommandId id = submissions.newCommandId();
+        pendingCommand = Optional.of(id);
+        submissions.submit(
+                new Envelope(
+                        id, context.wallMillis(), "node:" + own.name(), new Command.Edit(new TableEdit.Announce(own))),
+                new CommandClient.Own(),
+                CommandSubmissions.OWN_TIMEOUT_NANOS);
+    }
+
+    /** Compares two entries. A voting preference set by an operator is not a difference. */
+    private static boolean isSame(Node row, Node own) {
+        return row.equals(row.votes().isOperators() ? own.withVotes(row.votes()) : own);
+    }
+
+    /** Handles the outcome of this node's own command, if that was applied. */
+    public void applied(Applied applied) {
+        if (pendingCommand.isEmpty()
+                || !applied.outcome().map(Outcome::commandId).equals(pendingCommand)) {
+            return;
+        }
+        pendingCommand = Optional.empty();
+        Optional<String> before = refusal;
+        refusal = applied.outcome().filter(outcome -> !outcome.isDone()).map(Outcome::message);
+        refusal.filter(message -> !refusal.equals(before))
+                .ifPresent(message -> context.emit(new Effect.LogLine(
+                        Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));
+        if (refusal.isPresent()) {
+            // Without a row this node cannot work, and its predecessor may be about to count as lost.
+            nextAttemptNanos = context.nanos() + (context.isInTable() ? 60 : 3) * RETRY_NANOS;
+        }
+        context.changes().changedNow();
+    }
+
+    /** Returns why the cluster has refused the entry of this node. */
+    public Optional<String> refusal() {
+        return refusal;
+    }
+}

@@ -1,0 +1,233 @@
+package io.arewealive.core.consensus.machine.membership;
+
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.base.wire.WireException;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.MachinePart;
+import io.arewealive.core.consensus.machine.presence.StatusPolling;
+import io.arewealive.core.consensus.nodetable.NodeTableState;
+import io.arewealive.core.consensus.raft.Entry;
+import io.arewealive.core.consensus.raft.Incarnation;
+import io.arewealive.core.consensus.raft.IncarnationHistory;
+import io.arewealive.core.consensus.raft.RecoveredState;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.consensus.state.NodeProgress;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.event.EventType;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Excludes voters that have returned with an older copy of their data directory. They have forgotten their votes and acknowledgements, so they
+ * could vote twice, or elect a leader that lacks entries they acknowledged.
+ *
+ * <p>After a restart, a voter does not count for this node before it has reported the end of its log and the starts that it knows of. If it had
+ * applied more before, or was started in a way that it does not know of, its data is outdated: its messages are ignored, and it is notified. This
+ * node compares with what it received itself and with what leaders recorded in the log, committed or not: each start of a voter immediately, and
+ * its progress at most a second later. Called from the node's loop only.
+ */
+public final class StaleVoters implements MachinePart {
+
+    /** How long messages of a process that has ended may still arrive after those of its successor. */
+    private static final long OVERTAKEN_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private static final long REPEAT_NANOS = Duration.ofMillis(500).toNanos();
+
+    /** The pause before a request is repeated. Messages to a process that has just started may be lost, because the route to it is not known yet. */
+    private static final long ASK_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
+
+    private final MachineContext context;
+    private final StatusPolling statusPolling;
+    private final Map<NodeId, Evidence> evidence = BoundedMap.leastRecentlyUsed(NodeTableState.MAX_NODES);
+
+    /** What this node has received from another one, and when it last asked and notified it. */
+    private static final class Evidence {
+        private NodeProgress received = NodeProgress.NONE;
+        private Optional<KnownStart> newestStart = Optional.empty();
+        private OptionalLong outdatedStart = OptionalLong.empty();
+        private OptionalLong askedNanos = OptionalLong.empty();
+        private OptionalLong reportedNanos = OptionalLong.empty();
+    }
+
+    /** The newest known start of a node, and when this node learned of it. */
+    private record KnownStart(long incarnation, long nanos) {}
+
+    public StaleVoters(MachineContext context, StatusPolling statusPolling, RecoveredState recovered) {
+        this.context = context;
+        this.statusPolling = statusPolling;
+        recovered.entries().stream()
+                .filter(entry -> entry.index() > recovered.commit() && entry.kind() == Entry.Kind.COMMAND)
+                .forEach(this::restore);
+    }
+
+    /** Restores the progress of a node from a log entry, committed or not: the leader that wrote the entry had received it. */
+    private void restore(Entry entry) {
+        try {
+            if (Envelope.decode(entry.payload()).command() instanceof Command.RecordProgress it) {
+                Evidence known = of(it.node());
+                known.received = known.received.merge(new NodeProgress(it.incarnation(), it.applied()));
+            }
+        } catch (WireException e) {
+            // written by a newer version; this is handled when the entry is committed
+        }
+    }
+
+    @Override
+    public void resetForEpoch() {
+        evidence.clear();
+    }
+
+    /** Returns the progress of a node as reported to this one. A leader also counts acknowledged entries. */
+    public NodeProgress received(NodeId node) {
+        NodeProgress said = of(node).received;
+        long acknowledged = context.raft().position(node).orElse(0);
+        return said.merge(
+                new NodeProgress(0, Math.min(acknowledged, context.raft().applied())));
+    }
+
+    private NodeProgress lastKnown(NodeId node) {
+        return received(node).merge(context.state().progress(node));
+    }
+
+    private boolean isVoter(NodeId node) {
+        return context.raft().membership().isVoter(node);
+    }
+
+    /** Returns whether Raft messages of this node are accepted. */
+    public boolean mayVote(NodeId from, long incarnation) {
+        if (!isVoter(from)) {
+            return true;
+        }
+        if (isStartUnknown(from, IncarnationHistory.of(incarnation))) {
+            return false;
+        }
+        boolean isUnverified = isRestarted(from, incarnation) || isOutdated(from, incarnation);
+        if (isUnverified) {
+            askForStarts(from);
+        }
+        return !isUnverified;
+    }
+
+    /** Asks a node for the starts that it knows of, which heartbeats do not contain. */
+    private void askForStarts(NodeId node) {
+        if (hasElapsed(of(node).askedNanos, ASK_INTERVAL_NANOS)) {
+            of(node).askedNanos = OptionalLong.of(context.nanos());
+            statusPolling.askForStarts(node);
+        }
+    }
+
+    /** Handles a node's reply to a status request. Returns whether its data is current. */
+    public boolean answered(NodeId from, long incarnation, Message.PingReply answer) {
+        Optional<IncarnationHistory> starts = answer.number() < 0
+                ? Optional.of(answer.starts()
+                        .orElse(IncarnationHistory.of(incarnation))) // earlier versions report only their current start
+                : Optional.empty();
+        return received(from, incarnation, starts, answer.facts());
+    }
+
+    /** Handles facts from a heartbeat. Returns whether the node's data is current. */
+    public boolean received(NodeId from, long incarnation, NodeFacts facts) {
+        return received(from, incarnation, Optional.empty(), facts);
+    }
+
+    private boolean received(NodeId from, long incarnation, Optional<IncarnationHistory> starts, NodeFacts facts) {
+        NodeProgress before = NodeProgress.NONE; // a node that does not vote has made no promises
+        if (isVoter(from)) {
+            if (isStartUnknown(from, starts.orElse(IncarnationHistory.of(incarnation)))
+                    || lacksEntries(from, incarnation, facts)) {
+                return false;
+            }
+            if (starts.isEmpty() && isRestarted(from, incarnation)) {
+                askForStarts(from);
+                return false;
+            }
+            before = received(from);
+        }
+        if (incarnation != received(from).incarnation()) {
+            of(from).newestStart = Optional.of(new KnownStart(incarnation, context.nanos()));
+        }
+        of(from).received = before.merge(new NodeProgress(incarnation, facts.applied()));
+        return true;
+    }
+
+    private boolean isRestarted(NodeId from, long incarnation) {
+        long last = lastKnown(from).incarnation();
+        return last > 0 && incarnation != last;
+    }
+
+    private boolean isOutdated(NodeId from, long incarnation) {
+        return of(from).outdatedStart.equals(OptionalLong.of(incarnation));
+    }
+
+    /** Returns whether a start of the node is known that is missing in its own history. */
+    private boolean isStartUnknown(NodeId from, IncarnationHistory starts) {
+        if (!starts.contradicts(received(from).incarnation())
+                && !starts.contradicts(context.state().progress(from).incarnation())) {
+            return false;
+        }
+        if (!isJustStarted(from)) {
+            long count = Incarnation.count(lastKnown(from).incarnation());
+            report(
+                    from,
+                    "it was started " + count
+                            + " times before, and its data directory does not know all of these starts");
+        }
+        return true;
+    }
+
+    /** Returns whether messages of the previous process of a node may still arrive. The log can report its successor before they do. */
+    private boolean isJustStarted(NodeId from) {
+        long now = context.nanos();
+        long newest = lastKnown(from).incarnation();
+        KnownStart known = of(from).newestStart.orElse(null);
+        if (known == null || known.incarnation() != newest) {
+            of(from).newestStart = Optional.of(new KnownStart(newest, now));
+            return true;
+        }
+        return now - known.nanos() <= OVERTAKEN_NANOS;
+    }
+
+    /** Returns whether a restarted node lacks entries that it had applied before. Entries that it has fetched since do not make up for that. */
+    private boolean lacksEntries(NodeId from, long incarnation, NodeFacts facts) {
+        long applied = lastKnown(from).applied();
+        boolean isShort = isRestarted(from, incarnation) && facts.last() < applied;
+        if (isShort || isOutdated(from, incarnation)) {
+            of(from).outdatedStart = OptionalLong.of(incarnation);
+            report(
+                    from,
+                    "its log ends at index " + facts.last() + ", and it had applied " + applied
+                            + " before it was started again");
+            return true;
+        }
+        return false;
+    }
+
+    private void report(NodeId from, String reason) {
+        if (!hasElapsed(of(from).reportedNanos, REPEAT_NANOS)) {
+            return;
+        }
+        of(from).reportedNanos = OptionalLong.of(context.nanos());
+        String name = context.nameOf(from);
+        String message = "the data directory of " + name + " is an older copy: " + reason
+                + ". It lacks votes and acknowledgements given since, so it is excluded. Start it with an empty data directory, --name "
+                + name + " and --replace (awa.node.replace=true); it then fetches everything from the others";
+        context.localEvents().add(EventType.DEGRADED, Severity.CRITICAL, name, message, Map.of("problem", reason));
+        context.emit(new Effect.Send(
+                from, new Message.JoinReply(context.state().clusterId(), Message.JoinResult.OLD, message)));
+    }
+
+    private boolean hasElapsed(OptionalLong sinceNanos, long nanos) {
+        return sinceNanos.isEmpty() || context.nanos() - sinceNanos.getAsLong() >= nanos;
+    }
+
+    private Evidence of(NodeId node) {
+        return evidence.computeIfAbsent(node, first -> new Evidence());
+    }
+}

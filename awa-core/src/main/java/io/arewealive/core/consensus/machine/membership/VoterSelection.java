@@ -1,0 +1,214 @@
+package io.arewealive.core.consensus.machine.membership;
+
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.Roles;
+import io.arewealive.core.consensus.raft.RaftView;
+import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.node.Node;
+import io.arewealive.node.NodeId;
+import io.arewealive.node.Votes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Selects the voters, on the leader: an odd number of nodes up to the maximum, as many as have caught up; or two nodes with a tie-breaker outside
+ * of the cluster ({@link TwoNodeQuorum}).
+ *
+ * <ul>
+ *   <li>One voter becomes three when two more nodes have caught up. It does not become two, since the loss of either would stop the cluster,
+ *       unless both reach a tie-breaker. They remain two as long as both have one configured, whether they reach it
+ *       or not, and until a third node has caught up. If one of the two is away then, the third node takes its place.
+ *   <li>A voter that is about to stop is replaced by a full node that has caught up. If there is none, a permanent node remains a voter, since it
+ *       will return: any majority of those who voted can continue, in whatever order they were stopped.
+ *   <li>An ephemeral node that stops, and a node whose table entry was deleted, always lose their vote. The number of voters then shrinks to the
+ *       next odd number.
+ *   <li>A voter that has been away or unable to write its log for a minute is replaced if possible, an ephemeral one after five seconds.
+ *       Otherwise, the number of voters does not shrink.
+ *   <li>Nodes added as voters by an operator are selected first. If there is no free place, they replace voters that were not added by an
+ *       operator.
+ *   <li>A witness votes only while there are too few other nodes. It lets a cluster of two nodes survive the loss of either, and is replaced by a
+ *       third node that has caught up.
+ * </ul>
+ *
+ * Called from the node's loop only.
+ */
+final class VoterSelection {
+
+    static final long REPLACE_AFTER_NANOS = Duration.ofSeconds(60).toNanos();
+    private static final long REPLACE_EPHEMERAL_AFTER_NANOS =
+            Duration.ofSeconds(5).toNanos();
+
+    private final MachineContext context;
+    private final Map<NodeId, Long> awaySince = new HashMap<>();
+
+    VoterSelection(MachineContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Returns the voters that there should be; empty if they are the current ones.
+     *
+     * @param lagAllowed how many entries a new voter may be behind the end of the log
+     */
+    Optional<Set<NodeId>> select(Set<NodeId> leaving, int max, int lagAllowed) {
+        RaftView raft = context.raft();
+        Set<NodeId> now = raft.membership().voters();
+        updateAbsences(now);
+        List<NodeId> candidates = findCandidates(now, leaving, lagAllowed);
+        if (now.size() == 2 && !awaySince.isEmpty() && !candidates.isEmpty()) {
+            // The absent node goes first. In a single change, the new one could get the longer log, with which neither
+            // can be elected.
+            return raft.isAlone() ? Optional.of(Set.of(context.self())) : Optional.empty();
+        }
+        Set<NodeId> wanted = new TreeSet<>(now);
+        boolean mustShrink =
+                wanted.removeIf(id -> !mayVote(id) || (leaving.contains(id) && !Roles.keepsVote(context, id)));
+        for (NodeId id : List.copyOf(wanted)) {
+            boolean hasReplacement = !candidates.isEmpty() && (isReplaceable(id) || !isWitness(candidates.get(0)));
+            if (hasReplacement && (isReplaceable(id) || leaving.contains(id))) {
+                wanted.remove(id);
+                wanted.add(candidates.remove(0));
+            }
+        }
+        int target = odd(Math.min(max, wanted.size() + candidates.size()));
+        if (!mustShrink) {
+            target = Math.max(target, odd(now.size()));
+        }
+        while (wanted.size() < target && !candidates.isEmpty()) {
+            wanted.add(candidates.remove(0));
+        }
+        replaceWitnesses(wanted, candidates);
+        if (wanted.size() >= odd(max)) {
+            preferAdded(wanted, candidates);
+        }
+        Set<NodeId> available = new TreeSet<>(wanted);
+        available.addAll(candidates);
+        if (available.size() == 2
+                && max > 1
+                && available.stream().allMatch(id -> fitsPair(id, available.equals(now)))) {
+            wanted = available;
+        } else {
+            shrinkTo(wanted, Math.max(1, odd(Math.min(wanted.size(), max))));
+        }
+        return wanted.isEmpty() || wanted.equals(now) ? Optional.empty() : Optional.of(wanted);
+    }
+
+    /** To become a pair, both nodes must work and reach the same tie-breaker; to remain one, it is enough that both have one configured. */
+    private boolean fitsPair(NodeId id, boolean isPair) {
+        TieBreakerPlace place = context.tieBreakerOf(id);
+        return !isWitness(id)
+                && (isPair
+                        ? place.isGiven()
+                        : place.isReached()
+                                && place.equals(context.member().tieBreaker())
+                                && !awaySince.containsKey(id));
+    }
+
+    private void replaceWitnesses(Set<NodeId> wanted, List<NodeId> candidates) {
+        for (NodeId id : List.copyOf(wanted)) {
+            if (isWitness(id) && !candidates.isEmpty() && !isWitness(candidates.get(0))) {
+                wanted.remove(id);
+                wanted.add(candidates.remove(0));
+            }
+        }
+    }
+
+    private void preferAdded(Set<NodeId> wanted, List<NodeId> candidates) {
+        List<NodeId> others =
+                leastValuableFirst(wanted).stream().filter(id -> !isAdded(id)).toList();
+        List<NodeId> added = candidates.stream().filter(this::isAdded).toList();
+        for (int i = 0; i < Math.min(others.size(), added.size()); i++) {
+            wanted.remove(others.get(i));
+            wanted.add(added.get(i));
+            candidates.remove(added.get(i));
+        }
+    }
+
+    private void shrinkTo(Set<NodeId> wanted, int size) {
+        for (NodeId id : leastValuableFirst(wanted)) {
+            if (wanted.size() <= size) {
+                return;
+            }
+            wanted.remove(id);
+        }
+    }
+
+    /** Sorts nodes by their value as voters, the least valuable first. */
+    private List<NodeId> leastValuableFirst(Set<NodeId> nodes) {
+        List<NodeId> byValue = new ArrayList<>(nodes);
+        byValue.sort(Comparator.comparing((NodeId id) -> context.isOnline(id))
+                .thenComparing(id -> !isWitness(id))
+                .thenComparing(this::isAdded)
+                .thenComparing(id -> id.equals(context.self()))
+                .thenComparing(Comparator.reverseOrder()));
+        return byValue;
+    }
+
+    /** Returns the nodes that could become voters, witnesses last. */
+    private List<NodeId> findCandidates(Set<NodeId> now, Set<NodeId> leaving, int lagAllowed) {
+        List<NodeId> candidates = new ArrayList<>();
+        for (Node node : context.state().table().view().nodes()) {
+            long position = context.raft().position(node.id()).orElse(0);
+            boolean caughtUp = node.id().equals(context.self())
+                    || (position > 0 && context.raft().lastIndex() - position <= lagAllowed);
+            if (!now.contains(node.id())
+                    && !leaving.contains(node.id())
+                    && mayVote(node.id())
+                    && context.isOnline(node.id())
+                    && context.peers().canWrite(node.id())
+                    && caughtUp) {
+                candidates.add(node.id());
+            }
+        }
+        candidates.sort(Comparator.comparing(this::isWitness).thenComparing(id -> !isAdded(id)));
+        return candidates;
+    }
+
+    private void updateAbsences(Set<NodeId> voters) {
+        awaySince.keySet().retainAll(voters);
+        for (NodeId id : voters) {
+            if (context.isOnline(id) && context.peers().canWrite(id)) {
+                awaySince.remove(id);
+            } else {
+                awaySince.putIfAbsent(id, context.nanos());
+            }
+        }
+    }
+
+    private boolean isReplaceable(NodeId id) {
+        Long since = awaySince.get(id);
+        long limit = Roles.keepsVote(context, id) ? REPLACE_AFTER_NANOS : REPLACE_EPHEMERAL_AFTER_NANOS;
+        return since != null && context.nanos() - since > limit;
+    }
+
+    private boolean mayVote(NodeId id) {
+        return context.state()
+                .table()
+                .find(id)
+                .filter(node -> node.votes().mayVote())
+                .isPresent();
+    }
+
+    private boolean isAdded(NodeId id) {
+        return context.state()
+                .table()
+                .find(id)
+                .filter(node -> node.votes() == Votes.ADDED)
+                .isPresent();
+    }
+
+    private boolean isWitness(NodeId id) {
+        return Roles.isWitness(context, id);
+    }
+
+    private static int odd(int number) {
+        return number % 2 == 0 ? Math.max(0, number - 1) : number;
+    }
+}

@@ -1,0 +1,97 @@
+package io.arewealive.core.consensus.machine.ring;
+
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.presence.NodePresence;
+import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Takes over the states of distant nodes from the failure decisions in the log or, without a quorum, from the observations that neighbours pass
+ * on. Called from the node's loop only.
+ *
+ * <p>For a node that this one monitors, its own observation counts, with two exceptions. A reported loss is taken over if this node has not heard
+ * from the node recently either. A new decision is taken over if the node is not online here, so that a node that has just returned gets the full
+ * time to be heard before this node contradicts.
+ */
+final class DistantNodes {
+    private final MachineContext context;
+    private final Neighbours neighbours;
+    private final NodePresence presence;
+    private final QuorumReturn quorumReturn;
+
+    private final Map<NodeId, Decision> decisionsSeen = new HashMap<>();
+    private final Set<NodeId> postponed = new HashSet<>();
+
+    /** Identifies a failure decision: each outage has its own beginning. */
+    private record Decision(NodeState state, long awaySinceMillis) {}
+
+    DistantNodes(MachineContext context, Neighbours neighbours, NodePresence presence, QuorumReturn quorumReturn) {
+        this.context = context;
+        this.neighbours = neighbours;
+        this.presence = presence;
+        this.quorumReturn = quorumReturn;
+    }
+
+    /** Takes over the failure decisions; without a quorum, only those that were postponed. Call once this node has caught up with the log. */
+    void followLog(Predicate<NodeId> isRelayed) {
+        boolean isRejoining = quorumReturn.isRejoining();
+        // The new leader is about to record the losses that neighbours have passed on during the election.
+        boolean keepsLosses = quorumReturn.isRepairing();
+        quorumReturn.updateOwnSide();
+        decisionsSeen.keySet().retainAll(context.liveness().nodes());
+        postponed.retainAll(context.liveness().nodes());
+        for (Peer peer : context.liveness().peers()) {
+            context.state().nodeCondition(peer.id()).ifPresent(condition -> {
+                if ((isRejoining && peer.state() != NodeState.UNKNOWN) || quorumReturn.isAwaited(peer.id())) {
+                    postponed.add(peer.id());
+                    return;
+                }
+                if (!postponed.remove(peer.id()) && !context.raft().quorum()) {
+                    return;
+                }
+                var decision = new Decision(condition.state(), condition.awaySinceMillis());
+                Decision before = decisionsSeen.put(peer.id(), decision);
+                boolean isNew = before != null && !before.equals(decision);
+                boolean applies = context.raft().quorum()
+                        ? isNew || !keepsLosses || peer.state() != NodeState.OFFLINE
+                        : isNew && !isRelayed.test(peer.id());
+                if (applies) {
+                    takeOver(new Observation(peer.id(), condition.state(), condition.reason()), isNew);
+                }
+            });
+        }
+    }
+
+    /**
+     * Takes over the state that others report for a node, unless this node knows better.
+     *
+     * @param isNew whether this is a new failure decision
+     */
+    void takeOver(Observation reported, boolean isNew) {
+        context.liveness()
+                .peer(reported.node())
+                .filter(peer -> peer.state() != reported.state() && prevails(reported, peer, isNew))
+                .ifPresent(peer -> presence.stateReported(context.liveness()
+                        .adopt(
+                                peer.id(),
+                                reported.state(),
+                                reported.reason(),
+                                context.clock().now())));
+    }
+
+    /** Returns whether a reported state replaces the one that this node has. */
+    private boolean prevails(Observation reported, Peer peer, boolean isNew) {
+        boolean isDistant = !neighbours.isMonitored(peer.id());
+        if (peer.isExpected()) {
+            return isDistant || (reported.state() != NodeState.ONLINE && !context.wasHeardRecently(peer));
+        }
+        return context.topology().isLargeCluster() && (isDistant || isNew || peer.state() == NodeState.UNKNOWN);
+    }
+}

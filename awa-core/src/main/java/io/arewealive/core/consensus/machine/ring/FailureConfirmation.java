@@ -1,0 +1,196 @@
+package io.arewealive.core.consensus.machine.ring;
+
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.OfflineReason;
+import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Derives the leader's failure decisions in a large cluster, where they are what most nodes show. Called from the node's loop only.
+ *
+ * <ul>
+ *   <li>The leader monitors a node itself as soon as a report on it differs from the log. A node that answers the leader is online.
+ *   <li>Otherwise a node is offline if two nodes observe that; the leader may be one of them. A single bad link is thus never enough.
+ *   <li>Otherwise a node is online if another one keeps hearing it.
+ * </ul>
+ *
+ * <p>An observation that differs from the log expires unless it is repeated. One that agrees with the log is not repeated, and stays until
+ * its observer contradicts it; the decision therefore does not alternate while the observers disagree.
+ */
+public final class FailureConfirmation {
+    private static final int REQUIRED_OBSERVERS = 2;
+    private static final long EXPIRY_NANOS = LeaderReports.REPEAT_NANOS * 5 / 2;
+
+    private final MachineContext context;
+    private final ReturnedObservers returnedObservers;
+
+    /** The observations by observed node and observer. */
+    private final Map<NodeId, Map<NodeId, Received>> observations = new TreeMap<>();
+
+    /**
+     * An observation that the leader has received.
+     *
+     * @param sinceNanos since when the observer has been reporting that it hears the node, or that it does not
+     */
+    private record Received(NodeState state, String reason, long sinceNanos, long lastNanos) {
+        boolean isOnline() {
+            return state == NodeState.ONLINE;
+        }
+    }
+
+    public FailureConfirmation(MachineContext context) {
+        this.context = context;
+        this.returnedObservers = new ReturnedObservers(context);
+    }
+
+    /**
+     * Replaces the observations of a node. Returns whether it has any, or had any. A loss that follows a reported suspicion is new, even if its
+     * observer has {@linkplain ReturnedObservers just returned}.
+     */
+    boolean reported(NodeId observer, List<Observation> reported) {
+        Map<NodeId, Received> withdrawn = new HashMap<>();
+        observations.forEach((node, byObserver) -> Optional.ofNullable(byObserver.get(observer))
+                .filter(each -> differsFromLog(node, each))
+                .ifPresent(each -> withdrawn.put(node, each)));
+        withdrawn.keySet().forEach(node -> observationsOf(node).remove(observer));
+        long now = context.nanos();
+        for (Observation each : reported) {
+            Received before = withdrawn.get(each.node());
+            boolean followsSuspicion = before != null && !before.isOnline();
+            if (context.liveness().peer(each.node()).isPresent()
+                    && (followsSuspicion || !returnedObservers.mayBeFromOutage(observer, each))) {
+                long since = before != null && before.isOnline() == (each.state() == NodeState.ONLINE)
+                        ? before.sinceNanos()
+                        : now;
+                observations
+                        .computeIfAbsent(each.node(), first -> new TreeMap<>())
+                        .put(observer, new Received(each.state(), each.reason(), since, now));
+            }
+        }
+        return !reported.isEmpty() || !withdrawn.isEmpty();
+    }
+
+    /** Removes outdated observations. Call on every node, because it may become the leader. */
+    void update() {
+        returnedObservers.update();
+        observations.keySet().retainAll(context.isLeader() ? context.liveness().nodes() : Set.of());
+        observations.forEach((node, byObserver) ->
+                byObserver.entrySet().removeIf(each -> isOutdated(node, each.getKey(), each.getValue())));
+        observations.values().removeIf(Map::isEmpty);
+    }
+
+    /**
+     * Returns the nodes that the leader has to monitor: those with a differing report, new ones, and those that have left and become offline if they
+     * do not return. On other nodes there are none.
+     */
+    Set<NodeId> nodesToExamine() {
+        if (!context.isLeader()) {
+            return Set.of();
+        }
+        Set<NodeId> nodes = new HashSet<>();
+        observations.forEach((node, byObserver) -> {
+            if (byObserver.values().stream().anyMatch(each -> differsFromLog(node, each))) {
+                nodes.add(node);
+            }
+        });
+        for (NodeId node : context.liveness().nodes()) {
+            if (context.state()
+                    .nodeCondition(node)
+                    .filter(condition -> condition.state() != NodeState.LEFT)
+                    .isEmpty()) {
+                nodes.add(node);
+            }
+        }
+        return nodes;
+    }
+
+    private boolean isOutdated(NodeId node, NodeId observer, Received observation) {
+        return differsFromLog(node, observation)
+                ? context.nanos() - observation.lastNanos() > EXPIRY_NANOS
+                : observation.isOnline() || !context.isOnline(observer);
+    }
+
+    private boolean differsFromLog(NodeId node, Received observation) {
+        return context.differsFromLog(node, observation.state());
+    }
+
+    /**
+     * Returns the decision on another node; empty if the evidence is not sufficient for one.
+     *
+     * @param own what the leader would decide from its own observation alone
+     */
+    public Optional<Command.FailureDecision> decide(Peer peer, Optional<Command.FailureDecision> own) {
+        if (!context.liveness().isMonitored(peer.id())) {
+            return Optional.empty();
+        }
+        Collection<Received> reports = observationsOf(peer.id()).values();
+        if (answersLeader(peer, reports)
+                || peer.state() == NodeState.LEFT
+                || OfflineReason.of(peer.reason()) == OfflineReason.DID_NOT_RETURN) {
+            return own;
+        }
+        List<Command.FailureDecision> losses = new ArrayList<>();
+        own.filter(decision -> decision.state() == NodeState.OFFLINE).ifPresent(losses::add);
+        for (Received report : reports) {
+            var decision = new Command.FailureDecision(peer.id(), report.state(), report.reason());
+            if (report.state() == NodeState.LEFT && context.isOnlineInLog(peer.id())) {
+                return Optional.of(decision);
+            } else if (report.state() == NodeState.OFFLINE && hadTimeToAnswer(report)) {
+                losses.add(decision);
+            }
+        }
+        if (losses.size() < REQUIRED_OBSERVERS && reports.stream().anyMatch(this::keepsHearing)) {
+            return Optional.of(new Command.FailureDecision(peer.id(), NodeState.ONLINE, ""));
+        }
+        boolean wasNeverOnline = context.state().nodeCondition(peer.id()).isEmpty();
+        return losses.size() >= REQUIRED_OBSERVERS || wasNeverOnline
+                ? losses.stream()
+                        .max(Comparator.comparing(
+                                loss -> OfflineReason.of(loss.reason()) == OfflineReason.PROCESS_ENDED))
+                : Optional.empty();
+    }
+
+    /** Returns whether the leader hears a node, and has done so since others first missed it. */
+    private boolean answersLeader(Peer peer, Collection<Received> reports) {
+        List<Received> missing =
+                reports.stream().filter(each -> !each.isOnline()).toList();
+        return peer.state() == NodeState.ONLINE
+                && !peer.isClosed()
+                && peer.wasHeardAfter(context.nanos() - detectionNanos())
+                && (missing.isEmpty() || missing.stream().anyMatch(each -> peer.wasHeardAfter(each.sinceNanos())));
+    }
+
+    /** Returns whether a silent node has had time to answer the leader. The report may be from before a partition has healed. */
+    private boolean hadTimeToAnswer(Received report) {
+        return OfflineReason.of(report.reason()) == OfflineReason.PROCESS_ENDED
+                || context.nanos() - report.sinceNanos()
+                        >= context.tuning().liveness().confirm().toNanos() / 2
+                                + context.liveness().backoffNanos();
+    }
+
+    /** Returns whether an observer has heard a node for longer than it would need to notice a failure. */
+    private boolean keepsHearing(Received report) {
+        return report.isOnline() && report.lastNanos() - report.sinceNanos() >= detectionNanos();
+    }
+
+    private long detectionNanos() {
+        return context.tuning().liveness().detection().toNanos();
+    }
+
+    private Map<NodeId, Received> observationsOf(NodeId node) {
+        return observations.getOrDefault(node, Map.of());
+    }
+}

@@ -1,0 +1,138 @@
+package io.arewealive.core.consensus.machine.ring;
+
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.liveness.RendezvousHash;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.presence.StatusPolling;
+import io.arewealive.core.consensus.machine.tree.TreeRouting;
+import io.arewealive.core.consensus.step.DiskState;
+import io.arewealive.core.consensus.step.MonitoringMessage.Observation;
+import io.arewealive.core.consensus.step.MonitoringMessage.Report;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Sends this node's reports to the leader of a large cluster: at once and then every second while it observes something that differs from the
+ * log, and otherwise every ten seconds or more, with its facts. Called from the node's loop only.
+ */
+final class LeaderReports {
+    /** The interval at which differing observations are repeated. */
+    static final long REPEAT_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final long MIN_FACTS_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** The interval grows by one to two times this for each node, so that the leader receives at most ten periodic reports per second. */
+    private static final long INTERVAL_PER_NODE_NANOS = Duration.ofMillis(100).toNanos();
+
+    private final MachineContext context;
+    private final StatusPolling statusPolling;
+    private final FactsDirectory factsDirectory;
+    private final TreeRouting routing;
+    private final QuorumReturn quorumReturn;
+    private List<Observation> observations = List.of();
+    private Optional<NodeId> receiver = Optional.empty();
+    private DiskState reportedDisk = DiskState.WORKS;
+    private boolean hasNews;
+    private boolean mayBeMissed;
+
+    private long nextNanos;
+
+    LeaderReports(
+            MachineContext context,
+            StatusPolling statusPolling,
+            FactsDirectory factsDirectory,
+            TreeRouting routing,
+            QuorumReturn quorumReturn) {
+        this.quorumReturn = quorumReturn;
+        this.routing = routing;
+        this.context = context;
+        this.statusPolling = statusPolling;
+        this.factsDirectory = factsDirectory;
+        this.nextNanos = context.nanos();
+    }
+
+    /** Compares this node's observations with the log. */
+    void update() {
+        List<Observation> differing = context.liveness().monitoredPeers().stream()
+                .filter(context::differsFromLog)
+                .map(peer -> new Observation(peer.id(), peer.state(), peer.reason()))
+                .toList();
+        boolean needsReport = !observations.containsAll(differing)
+                || observations.stream().anyMatch(sent -> isRetracted(sent, differing));
+        observations = differing;
+        if (needsReport) {
+            hasNews = true;
+            nextNanos = context.nanos();
+        }
+    }
+
+    /** Returns whether an observation has been withdrawn. One that the log has merely caught up with needs no further report. */
+    private boolean isRetracted(Observation sent, List<Observation> differing) {
+        return !differing.contains(sent) && context.differsFromLog(sent.node(), sent.state());
+    }
+
+    /** The quorum has returned. The leader may have missed the reports until now. */
+    void quorumReturned() {
+        mayBeMissed = true;
+    }
+
+    void tick() {
+        boolean leaderLacksObservations = !observations.isEmpty()
+                && (mayBeMissed || !receiver.equals(context.raft().leader()));
+        if (context.nanos() - nextNanos >= 0
+                || leaderLacksObservations
+                || reportedDisk != context.member().disk()) {
+            takeReport().ifPresent(this::send);
+        }
+    }
+
+    /** Prefers the tree, whose connections are open. Observations also go directly if the tree may be broken, or the first report had no effect. */
+    private void send(Report report) {
+        boolean isRepeated = !hasNews && !observations.isEmpty();
+
+        boolean isTreeInDoubt =
+                observations.stream().anyMatch(each -> quorumReturn.isRepairing() || mayAffectTree(each));
+        if (!routing.sendUpward(report, hasNews || isRepeated) || isRepeated || isTreeInDoubt) {
+            context.send(receiver.orElseThrow(), report);
+        }
+        hasNews = false;
+    }
+
+    /** Silence may be a partition. A node that starts, stops or crashes affects only the paths that lead through it. */
+    private boolean mayAffectTree(Observation observation) {
+        return context.liveness()
+                        .peer(observation.node())
+                        .filter(Peer::isSilent)
+                        .isPresent()
+                || routing.mayLeadThrough(observation.node());
+    }
+
+    /** Sends a report now, ahead of any further message to the leader. */
+    void sendDirectly() {
+        takeReport().ifPresent(report -> context.send(receiver.orElseThrow(), report));
+    }
+
+    /** Returns the current report and schedules the next one; empty unless another node is the leader. */
+    private Optional<Report> takeReport() {
+        receiver = context.raft().leader();
+        mayBeMissed = false;
+        if (!context.member().isCaughtUp()
+                || context.member().isLeaving()
+                || context.isLeader()
+                || receiver.isEmpty()) {
+            return Optional.empty();
+        }
+        reportedDisk = context.member().disk();
+        nextNanos = context.nanos() + (observations.isEmpty() ? factsIntervalNanos() : REPEAT_NANOS);
+        return Optional.of(new Report(observations, factsDirectory.cursor(), statusPolling.ownFacts()));
+    }
+
+    /** The interval depends on the id, so that nodes that have started together do not keep reporting together. */
+    private long factsIntervalNanos() {
+        long offset = Math.floorMod(RendezvousHash.of(context.self(), context.self()), INTERVAL_PER_NODE_NANOS);
+        return Math.max(
+                MIN_FACTS_INTERVAL_NANOS, context.liveness().nodes().size() * (INTERVAL_PER_NODE_NANOS + offset));
+    }
+}

@@ -1,0 +1,188 @@
+package io.arewealive.core.consensus.machine.ring;
+
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.liveness.Ring;
+import io.arewealive.core.consensus.liveness.Transition;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.presence.StatusPolling;
+import io.arewealive.core.consensus.nodetable.NodeTableState;
+import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Selects the nodes that this node monitors itself, and those to which it sends heartbeats. Called from the node's loop only.
+ *
+ * <p>In a small cluster these are all nodes. In a large one, this node monitors its neighbours on the {@link Ring}, the other voters if it is
+ * a voter, and any node whose state it has observed to differ from the failure decision in the log. All other nodes are <em>distant</em>.
+ *
+ * <p>Two nodes may briefly disagree on whether they are neighbours. A node therefore also sends heartbeats to every node that has pinged it
+ * recently, and pings the nodes that it monitors.
+ */
+final class Neighbours {
+
+    /** Two periodic pings and some reserve. */
+    private static final long SUBSCRIPTION_NANOS = StatusPolling.PROBE_INTERVAL_NANOS * 5 / 2;
+
+    /** For how many times {@code suspect} a loss widens the search on the ring. */
+    private static final int RECENT_LOSS_SUSPECTS = 5;
+
+    /** How many times {@code suspect} a new neighbour has in addition for its first message, which may need a new connection. */
+    private static final int GRACE_SUSPECTS = 2;
+
+    private final MachineContext context;
+    private final StatusPolling statusPolling;
+    private final AbsentNodePings absentNodePings;
+    private final Set<NodeId> disputed = new HashSet<>();
+    private final Map<NodeId, Long> lostNanos = new HashMap<>();
+    private final Map<NodeId, Long> pingedNanos = new BoundedMap<>(NodeTableState.MAX_NODES);
+    private Set<NodeId> ring = Set.of();
+
+    Neighbours(MachineContext context, StatusPolling statusPolling, AbsentNodePings absentNodePings) {
+        this.absentNodePings = absentNodePings;
+        this.context = context;
+        this.statusPolling = statusPolling;
+    }
+
+    /** Returns the neighbours on the ring that are online. */
+    List<NodeId> online() {
+        return ring.stream().filter(context.liveness()::isOnline).toList();
+    }
+
+    /** Returns whether this node agrees with the log, and sends heartbeats only to nodes that it monitors. */
+    boolean isAtRest() {
+        return disputed.isEmpty()
+                && lostNanos.isEmpty()
+                && context.liveness()
+                        .monitoredNodes()
+                        .containsAll(context.topology().selectedReceivers());
+    }
+
+    /** Records a ping. Returns whether its sender does not receive heartbeats yet. */
+    boolean pinged(NodeId from) {
+        if (context.member().isCaughtUp() && context.liveness().peer(from).isEmpty()) {
+            return false; // before, its row may just not have arrived
+        }
+        removeExpiredSubscriptions();
+        pingedNanos.put(from, context.nanos());
+        return !context.topology().heartbeatReceivers().contains(from);
+    }
+
+    private void removeExpiredSubscriptions() {
+        pingedNanos.values().removeIf(since -> context.nanos() - since > SUBSCRIPTION_NANOS);
+    }
+
+    /** Records a state change that this node has observed itself. */
+    void observed(Transition transition) {
+        disputed.add(transition.node());
+        if (transition.to() == NodeState.ONLINE || transition.to() == NodeState.LEFT) {
+            lostNanos.remove(transition.node());
+        } else {
+            lostNanos.putIfAbsent(transition.node(), context.nanos());
+        }
+    }
+
+    /**
+     * Gives up the losses that this node has observed on its side of a partition. Asking whether those nodes are back would need a
+     * connection to each, and the views may take many seconds to merge.
+     */
+    void rejoined() {
+        disputed.removeIf(node -> !context.liveness().isOnline(node));
+    }
+
+    /** Returns whether this node relies on its own observation of a node. */
+    boolean isMonitored(NodeId node) {
+        return context.liveness().isMonitored(node) || disputed.contains(node);
+    }
+
+    /** Determines whether the cluster is large. */
+    void updateSize() {
+        boolean usesTable = context.isInTable() || context.topology().isViewSuspended();
+        int running = usesTable ? 1 : context.topology().view().size();
+        boolean needsAll = context.discovery().monitorsAllNodes();
+        for (Peer peer : context.liveness().peers()) {
+            if (peer.isExpected() || context.topology().view().contains(peer.id()) || context.isPresumedRunning(peer)) {
+                running += usesTable ? 1 : 0;
+                needsAll |= context.versions().isKnownToLack(peer.id(), Protocol.NEIGHBOURS);
+            }
+        }
+        context.topology().sizeDetermined(running > context.tuning().sizes().fullMesh() && !needsAll);
+    }
+
+    /**
+     * Updates the monitored nodes and the receivers of heartbeats.
+     *
+     * @param examined further nodes to monitor
+     */
+    void select(Set<NodeId> examined) {
+        long now = context.nanos();
+        long suspect = context.tuning().liveness().suspect().toNanos();
+        disputed.removeIf(node ->
+                context.liveness().peer(node).filter(context::differsFromLog).isEmpty());
+        lostNanos.values().removeIf(since -> now - since > RECENT_LOSS_SUSPECTS * suspect);
+        removeExpiredSubscriptions();
+
+        // A new node passes through earlier tables, in which it has no neighbours.
+        ring = context.isInTable()
+                ? Ring.neighbours(context.self(), context.liveness().nodes(), this::presence)
+                : Set.of();
+        Set<NodeId> monitored = new TreeSet<>(
+                context.topology().isLargeCluster() ? ring : context.liveness().nodes());
+        monitored.addAll(disputed);
+        monitored.addAll(examined);
+        monitored.addAll(fellowVoters());
+        monitored.addAll(upstreamsInDoubt());
+        boolean isUrgent = !lostNanos.isEmpty()
+                || !examined.isEmpty()
+                || !context.topology().isLargeCluster();
+        context.liveness()
+                .monitorOnly(monitored, context.clock().now(), isUrgent ? 0 : GRACE_SUSPECTS * suspect)
+                .forEach(statusPolling::ask);
+
+        monitored.removeIf(node -> !context.topology().view().contains(node)
+                && context.liveness().peer(node).filter(Peer::isExpected).isEmpty());
+        monitored.stream()
+                .filter(node -> !context.liveness().isOnline(node)
+                        && !context.topology().selectedReceivers().contains(node))
+                .forEach(statusPolling::ask);
+        monitored.addAll(pingedNanos.keySet());
+        context.topology().neighboursSelected(monitored);
+    }
+
+    /** A neighbour that has fallen silent may indicate a partition. An idle pull would take seconds to find its source on the other side. */
+    private List<NodeId> upstreamsInDoubt() {
+        boolean hasSilentNeighbour = lostNanos.keySet().stream()
+                .flatMap(node -> context.liveness().peer(node).stream())
+                .anyMatch(Peer::isSilent);
+        return hasSilentNeighbour ? context.topology().preferredUpstreams() : List.of();
+    }
+
+    private List<NodeId> fellowVoters() {
+        Membership membership = context.raft().membership();
+        return membership.isVoter(context.self())
+                ? Stream.concat(membership.voters().stream(), membership.outgoing().stream())
+                        .filter(context.liveness().nodes()::contains)
+                        .toList()
+                : List.of();
+    }
+
+    private Ring.Presence presence(NodeId node) {
+        Peer peer = context.liveness().peer(node).orElseThrow();
+        if (peer.state() == NodeState.ONLINE) {
+            return context.wasHeardRecently(peer) ? Ring.Presence.HEARD : Ring.Presence.PRESUMED;
+        }
+        if (context.isPresumedRunning(peer) && !absentNodePings.isOverdue(node)) {
+            return Ring.Presence.PRESUMED;
+        }
+        return lostNanos.containsKey(node) ? Ring.Presence.JUST_LOST : Ring.Presence.ABSENT;
+    }
+}

@@ -1,0 +1,94 @@
+package io.arewealive.core.consensus.machine.ring;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.nodetable.TableView;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.node.ChangeHash;
+import io.arewealive.node.Node;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Suspends the JGroups view in a cluster of more than twenty nodes, because the coordinator of a view needs a connection to every member. The
+ * channel then finds nodes at their addresses in the node table.
+ *
+ * <p>All nodes derive the decision from the log. It depends on the number of rows and not on the number of running nodes, so that failures do not
+ * change it. Called from the node's loop only.
+ */
+final class ViewSuspension {
+    /** How long a view must be needed before it is resumed. A node that has just been upgraded appears with its former version for a moment. */
+    private static final long RESUME_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final MachineContext context;
+
+    /** What the channel was told last; empty if the view has never been suspended. */
+    private Optional<Announcement> announced = Optional.empty();
+
+    private Optional<Long> resumeNanos = Optional.empty();
+
+    private record Announcement(ChangeHash table, boolean isSuspended) {}
+
+    ViewSuspension(MachineContext context) {
+        this.context = context;
+    }
+
+    /** Returns whether {@link #update} has anything to do in a small cluster. */
+    boolean wasEverSuspended() {
+        return announced.isPresent();
+    }
+
+    /** Decides again, and passes changed addresses on. They are also needed after a resumption, until the views have merged. */
+    void update() {
+        TableView table = context.state().table().view();
+        if (canDoWithoutView(table.nodes())) {
+            context.topology().suspendView();
+            resumeNanos = Optional.empty();
+        } else if (context.topology().isViewSuspended()) {
+            long due = resumeNanos.orElse(context.nanos() + RESUME_DELAY_NANOS);
+            resumeNanos = Optional.of(due);
+            if (context.nanos() - due >= 0) {
+                context.topology().resumeView();
+            }
+        }
+        var current =
+                Optional.of(new Announcement(table.hash(), context.topology().isViewSuspended()));
+        if ((context.topology().isViewSuspended() || announced.isPresent()) && !announced.equals(current)) {
+            announced = current;
+            // First, because a starting node would otherwise begin to ask all addresses for a view.
+            context.outbox()
+                    .emitFirst(new Effect.SetMemberAddresses(
+                            addressesOf(table.nodes()), context.topology().isViewSuspended()));
+        }
+    }
+
+    private boolean canDoWithoutView(List<Node> nodes) {
+        int capable = 0;
+        for (Node node : nodes) {
+            if (context.state().protocol(node.id()) >= Protocol.NO_VIEW) {
+                capable++;
+            } else if (context.isOnlineInLog(node.id()) && needsView(node.id())) {
+                return false;
+            }
+        }
+        return capable > context.tuning().sizes().view() && !context.discovery().monitorsAllNodes();
+    }
+
+    /** The log counts first, because the facts of a distant node may be those of its previous start. */
+    private boolean needsView(NodeId node) {
+        return !node.equals(context.self())
+                && (context.state().hasRecordedProtocol(node)
+                        || context.versions().isKnownToLack(node, Protocol.NO_VIEW));
+    }
+
+    private Map<NodeId, String> addressesOf(List<Node> nodes) {
+        Map<NodeId, String> addresses = new HashMap<>();
+        nodes.forEach(node -> addresses.put(node.id(), node.address()));
+        addresses.remove(context.self(), context.setup().self().address());
+        return addresses;
+    }
+}

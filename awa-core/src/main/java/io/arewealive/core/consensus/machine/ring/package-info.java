@@ -1,0 +1,5 @@
+/** Failure detection in a large cluster, where each node monitors only its neighbours. */
+@NullMarked
+package io.arewealive.core.consensus.machine.ring;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package io.arewealive.core.consensus.machine.status;
+
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Optional;
+
+/** Tracks when the keys of this node expire and reports a problem before that. */
+final class KeyExpiry {
+
+    private static final Duration WARNING_PERIOD = Duration.ofDays(60);
+    private static final String REMEDY = "renew the keys of all nodes with: awa keys renew";
+    private static final String REMEDY_AFTER_EXPIRY =
+            "create new keys and copy them to all nodes, as docs/security.md describes";
+
+    private Optional<Instant> expiry = Optional.empty();
+
+    /** Sets the expiry time of the keys in use. */
+    void setExpiry(Instant newExpiry) {
+        expiry = Optional.of(newExpiry);
+    }
+
+    Optional<Problem> problem(String name, Instant now) {
+        return expiry.filter(last -> now.plus(WARNING_PERIOD).isAfter(last)).map(last -> problem(name, now, last));
+    }
+
+    private static Problem problem(String name, Instant now, Instant last) {
+        LocalDate day = LocalDate.ofInstant(last, ZoneOffset.UTC);
+        return now.isAfter(last)
+                ? new Problem(
+                        Severity.CRITICAL,
+                        name,
+                        "its keys expired on " + day + ", no connection is accepted",
+                        REMEDY_AFTER_EXPIRY)
+                : new Problem(
+                        Severity.WARNING,
+                        name,
+                        "its keys expire on " + day + ", in "
+                                + Duration.between(now, last).toDays() + " days",
+                        REMEDY);
+    }
+}

@@ -1,0 +1,100 @@
+package io.arewealive.core.consensus.machine.status;
+
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.Quorum;
+import io.arewealive.event.EventType;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reports the two essential facts about the replicated log: its leader, and whether there is a quorum. Called from the node's loop only. */
+public final class LogNotices {
+
+    private static final long QUORUM_HOLD_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private final MachineContext context;
+    private final Quorum quorum;
+    private boolean isQuorumReported;
+    private boolean isAlertPending;
+    private long delayAtQuorumNanos;
+    private long lastQuorumNanos;
+    private Optional<NodeId> reportedLeader = Optional.empty();
+
+    public LogNotices(MachineContext context, Quorum quorum) {
+        this.context = context;
+        this.quorum = quorum;
+        this.lastQuorumNanos = context.nanos();
+    }
+
+    /** Reports a change of the leader once the name of the new one is known. */
+    public void watchLeader() {
+        Optional<NodeId> leader = context.raft().leader();
+        boolean isUnnamed = leader.filter(id -> !id.equals(context.self())
+                        && context.state().table().find(id).isEmpty())
+                .isPresent();
+        if (leader.equals(reportedLeader) || isUnnamed) {
+            return;
+        }
+        reportedLeader = leader;
+        String term = Long.toString(context.raft().term());
+        context.localEvents()
+                .add(
+                        EventType.LEADER,
+                        Severity.INFO,
+                        "cluster",
+                        leader.map(id -> context.nameOf(id) + " is the Raft leader in term " + term)
+                                .orElse("no Raft leader is known in term " + term),
+                        Map.of("leader", leader.map(context::nameOf).orElse(""), "term", term));
+    }
+
+    /**
+     * Reports when the quorum is lost or restored. A change of the leader is not a loss: it counts only if no quorum is reachable or if it lasts.
+     * An alert follows when the quorum has been lost for as long as alerts for lost nodes are delayed.
+     */
+    public void watchQuorum() {
+        if (quorum.isPresent()) {
+            lastQuorumNanos = context.nanos();
+            delayAtQuorumNanos = context.clock().totalDelayNanos();
+            isAlertPending = false;
+            if (!isQuorumReported) {
+                reportQuorum(true, Severity.INFO);
+            }
+            return;
+        }
+        long ownPause = context.clock().totalDelayNanos() - delayAtQuorumNanos;
+        long missed = context.nanos() - lastQuorumNanos - ownPause;
+        if (isQuorumReported && (missed > QUORUM_HOLD_NANOS || !quorum.isReachable())) {
+            reportQuorum(false, Severity.INFO);
+            isAlertPending = true;
+        }
+        boolean quiet = context.state()
+                .failureDecisions()
+                .maintenances()
+                .ofCluster(context.wallMillis())
+                .isPresent();
+        if (isAlertPending
+                && !quiet
+                && missed >= context.state().replicatedSettings().notifyHold().toNanos()) {
+            reportQuorum(false, Severity.CRITICAL);
+            isAlertPending = false;
+        }
+    }
+
+    private void reportQuorum(boolean hasQuorum, Severity severity) {
+        isQuorumReported = hasQuorum;
+        context.localEvents()
+                .add(
+                        EventType.QUORUM,
+                        severity,
+                        "cluster",
+                        hasQuorum ? "there is a quorum" : quorum.explain(),
+                        Map.of(
+                                "quorum",
+                                Boolean.toString(hasQuorum),
+                                "term",
+                                Long.toString(context.raft().term())));
+        context.changes().changedNow();
+    }
+}

@@ -1,0 +1,146 @@
+package io.arewealive.core.consensus.machine.status;
+
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.node.Node;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports in advance which node's loss would stop the cluster, and how to prevent that. This is information and not a warning, because a cluster
+ * that runs as designed has no problem. Called from the node's loop only.
+ */
+final class RedundancyReport {
+
+    private final MachineContext context;
+
+    RedundancyReport(MachineContext context) {
+        this.context = context;
+    }
+
+    /** Returns the hint; empty if the voters allow the loss of any single node. {@code TwoNodeQuorum} reports problems of the tie-breaker. */
+    Optional<Problem> hint() {
+        Membership membership = context.raft().membership();
+        Set<NodeId> voters = membership.voters();
+        List<NodeId> needed = Stream.concat(neededOf(voters), neededOf(membership.outgoing()))
+                .distinct()
+                .toList();
+        if (needed.isEmpty()) {
+            return voters.size() == 2 || membership.outgoing().size() == 2 ? forPair(membership) : Optional.empty();
+        }
+        if (membership.isJoint()) {
+            return duringChange(needed);
+        }
+        return voters.size() == 1 ? forSingleVoter(needed.get(0)) : forBareMajority(voters, needed);
+    }
+
+    /** Returns the voters without which the others cannot decide. */
+    private Stream<NodeId> neededOf(Set<NodeId> voters) {
+        List<NodeId> working =
+                voters.stream().filter(id -> voters.size() == 1 || works(id)).toList();
+        int quorum = voters.size() == 2 ? 1 : voters.size() / 2 + 1;
+        return working.size() > quorum ? Stream.empty() : working.stream();
+    }
+
+    /** The log counts, too, because the state of a distant node may be outdated here. */
+    private boolean works(NodeId id) {
+        return context.isOnline(id)
+                && context.peers().canWrite(id)
+                && (!context.topology().isLargeCluster() || context.isOnlineInLog(id));
+    }
+
+    private Optional<Problem> duringChange(List<NodeId> needed) {
+        return hint(
+                "the loss of " + names(needed, " or ") + " would stop all writes until the voters have changed",
+                "wait a moment");
+    }
+
+    private Optional<Problem> forPair(Membership membership) {
+        if (membership.isJoint()) {
+            return duringChange(
+                    List.copyOf(membership.voters().size() == 2 ? membership.voters() : membership.outgoing()));
+        }
+        return membership.voters().stream()
+                .filter(id ->
+                        !id.equals(context.self()) && !context.tieBreakerOf(id).isReached())
+                .map(context::nameOf)
+                .findFirst()
+                .flatMap(name -> hint(
+                        "the loss of a node would stop all writes: " + name
+                                + " cannot use the tie-breaker (awa.witness)",
+                        "run awa status on " + name + " to see the reason"));
+    }
+
+    private Optional<Problem> forSingleVoter(NodeId voter) {
+        List<Node> rows = context.state().table().view().nodes();
+        List<Node> others = rows.stream()
+                .filter(node -> !node.id().equals(voter) && context.isOnline(node.id()))
+                .toList();
+        long couldVote = others.stream().filter(node -> node.votes().mayVote()).count();
+        if (couldVote >= 2 && context.tuning().votersMax() > 1) {
+            return duringChange(List.of(voter)); // they become voters as soon as they have caught up
+        }
+        String name = context.nameOf(voter);
+        if (rows.size() <= 1) {
+            String message = name + " is the only node: its loss would stop all writes, and no other node has the data";
+            return context.setup().isOnLoopback()
+                    ? hint(
+                            message + "; it listens on loopback, where other hosts cannot reach it",
+                            "start two more nodes on this host with: awa server --join " + address()
+                                    + " --name node-2 --data node-2, and the same with node-3; for other hosts it needs the cluster's keys (awa init) and an address in awa.bind")
+                    : hint(
+                            message,
+                            "start two more nodes, each on a host of its own, with: awa server --join " + address()
+                                    + " (hosts without the cluster's keys: awa join-token create)");
+        }
+        String loss = "the loss of " + name + " would stop all writes until it is back";
+        boolean pair = others.size() == 1 && rows.size() == 2;
+        String message =
+                pair ? loss + "; the loss of " + others.get(0).name() + " would leave a single copy of new data" : loss;
+        return hint(message, remedy(couldVote));
+    }
+
+    private String remedy(long couldVote) {
+        if (context.tuning().votersMax() <= 1) {
+            return "let three nodes vote: awa config set awa.voters.max 3";
+        }
+        return couldVote == 1
+                ? (context.member().tieBreaker().isGiven()
+                                ? "let both reach the same awa.witness"
+                                : "give both a database or a directory that they reach as awa.witness")
+                        + ", or add a witness on a third host: awa server"
+                        + " --witness --join " + address()
+                : "have two more nodes that may vote (awa.node.votes=auto), or a node and a witness (awa server --witness --join "
+                        + address() + ")";
+    }
+
+    private Optional<Problem> forBareMajority(Set<NodeId> voters, List<NodeId> online) {
+        String away = names(voters.stream().filter(id -> !online.contains(id)).toList(), " and ");
+        return hint(
+                "the loss of " + names(online, " or ") + " too would stop all writes: of " + voters.size() + " voters "
+                        + away + (voters.size() - online.size() == 1 ? " is" : " are") + " away",
+                "start " + away + " again; a node that has caught up replaces a voter that is away for a minute");
+    }
+
+    private String names(List<NodeId> ids, String between) {
+        return ids.stream().map(context::nameOf).sorted().collect(Collectors.joining(between));
+    }
+
+    private String address() {
+        return context.state()
+                .table()
+                .find(context.self())
+                .orElse(context.setup().self())
+                .address();
+    }
+
+    private static Optional<Problem> hint(String message, String remedy) {
+        return Optional.of(new Problem(Severity.INFO, "cluster", message, remedy));
+    }
+}

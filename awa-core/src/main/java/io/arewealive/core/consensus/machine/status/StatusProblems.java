@@ -1,0 +1,407 @@
+package io.arewealive.core.consensus.machine.status;
+
+import io.arewealive.core.consensus.liveness.Peer;
+import io.arewealive.core.consensus.machine.commands.CapacityCheck;
+import io.arewealive.core.consensus.machine.context.Epochs;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.Quorum;
+import io.arewealive.core.consensus.machine.context.RoundTrip;
+import io.arewealive.core.consensus.machine.formation.JoinStatus;
+import io.arewealive.core.consensus.machine.formation.RefusedPeers;
+import io.arewealive.core.consensus.machine.membership.OwnRowUpdates;
+import io.arewealive.core.consensus.machine.membership.TwoNodeQuorum;
+import io.arewealive.core.consensus.machine.replication.DatabaseUpdates;
+import io.arewealive.core.consensus.machine.replication.Replication;
+import io.arewealive.core.consensus.machine.ring.OverloadBackoff;
+import io.arewealive.core.consensus.state.Flapping;
+import io.arewealive.core.consensus.step.DiskState;
+import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.maintenance.MaintenanceWindow;
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.Node;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds the problems to show in the status, each with a remedy. Called from the node's loop only. */
+public final class StatusProblems {
+
+    private static final String CHECK_THIS_NODE = "check this node first: see the problem reported for the network";
+
+    private static final int MAX_ELECTION_TIMEOUTS = 4;
+    private static final long STARTUP_GRACE_NANOS = Duration.ofSeconds(3).toNanos();
+
+    private final MachineContext context;
+    private final Quorum quorum;
+    private final JoinStatus joinStatus;
+    private final RefusedPeers refusedPeers;
+    private final DatabaseUpdates databaseUpdates;
+    private final Epochs epochs;
+    private final OwnRowUpdates ownRowUpdates;
+    private final TwoNodeQuorum twoNodeQuorum;
+    private final RedundancyReport redundancyReport;
+    private final CapacityCheck capacityCheck;
+    private final Replication replication;
+    private final KeyExpiry keyExpiry = new KeyExpiry();
+
+    public StatusProblems(
+            MachineContext context,
+            Quorum quorum,
+            JoinStatus joinStatus,
+            RefusedPeers refusedPeers,
+            DatabaseUpdates databaseUpdates,
+            Replication replication,
+            Epochs epochs,
+            OwnRowUpdates ownRowUpdates,
+            TwoNodeQuorum twoNodeQuorum) {
+        this.context = context;
+        this.quorum = quorum;
+        this.joinStatus = joinStatus;
+        this.refusedPeers = refusedPeers;
+        this.databaseUpdates = databaseUpdates;
+        this.replication = replication;
+        this.epochs = epochs;
+        this.ownRowUpdates = ownRowUpdates;
+        this.twoNodeQuorum = twoNodeQuorum;
+        this.redundancyReport = new RedundancyReport(context);
+        this.capacityCheck = new CapacityCheck(context);
+    }
+
+    public void keysExpireAt(Instant time) {
+        keyExpiry.setExpiry(time);
+    }
+
+    /** Records a refused message. Returns a line for the log if one is due. */
+    public Optional<String> refused(String from, String why) {
+        return refusedPeers.add(from, why, context.nanos());
+    }
+
+    List<Problem> find(List<NodeStatus> nodes) {
+        List<Problem> found = new ArrayList<>();
+        addLocalProblems(found);
+        addClusterProblems(found);
+        epochs.addProblems(found);
+        twoNodeQuorum.problem().ifPresent(found::add);
+        OverloadBackoff.problem(context).ifPresent(found::add);
+        nodes.forEach(node -> addNodeProblems(node, found));
+        addSettingProblems(found);
+        List<Problem> all = inMaintenance(found, nodes);
+        all.sort(Comparator.comparing(Problem::severity).reversed());
+        return all;
+    }
+
+    private void addLocalProblems(List<Problem> found) {
+        addDiskProblems(found);
+        replication
+                .snapshotFailure()
+                .ifPresent(reason -> found.add(new Problem(
+                        Severity.WARNING,
+                        context.setup().self().name(),
+                        "a snapshot cannot be written, so the log grows: " + reason,
+                        "free space on the disk of the data directory; writing is retried automatically")));
+        databaseUpdates
+                .problem()
+                .ifPresent(reason -> found.add(new Problem(
+                        Severity.WARNING,
+                        "store",
+                        "the database cannot be written, everything else continues: " + reason,
+                        "fix the cause, such as a full disk; writing is retried automatically")));
+        ownRowUpdates
+                .refusal()
+                .or(() -> context.member().refusal())
+                .ifPresent(
+                        message -> found.add(
+                                new Problem(
+                                        Severity.CRITICAL,
+                                        context.setup().self().name(),
+                                        "the cluster does not admit this node: " + message,
+                                        "follow the instructions in the message, or first delete this node from the node table on another node")));
+        refusedPeers.problems(
+                found,
+                context.nanos(),
+                ownMismatch().isPresent(),
+                context.member().inCluster());
+        keyExpiry
+                .problem(context.setup().self().name(), Instant.ofEpochMilli(context.wallMillis()))
+                .ifPresent(found::add);
+        if ("insecure".equals(context.setup().security())) {
+            found.add(new Problem(
+                    Severity.WARNING,
+                    "cluster",
+                    "connections are neither encrypted nor authenticated (awa.security.insecure=true)",
+                    "set awa.security.keystore on all nodes"));
+        }
+    }
+
+    private void addDiskProblems(List<Problem> found) {
+        String name = context.setup().self().name();
+        switch (context.member().disk()) {
+            case WORKS -> {}
+            case WAITS ->
+                found.add(new Problem(
+                        Severity.CRITICAL,
+                        name,
+                        "the log waits for its disk, this node takes no part in decisions: " + replication.logFailure(),
+                        "free space on the disk of the data directory, or find out why it does not respond; this node then"
+                                + " continues automatically"));
+            case FAILED ->
+                found.add(replication
+                        .logConflict()
+                        .map(reason -> new Problem(
+                                Severity.CRITICAL,
+                                name,
+                                "this node takes no part in decisions: " + reason,
+                                "stop it, keep its data directory, which may contain data that the other nodes have lost, and"
+                                        + " start it with an empty one, --name " + name
+                                        + " and --replace; it then fetches everything from the other nodes"))
+                        .orElseGet(() -> new Problem(
+                                Severity.CRITICAL,
+                                name,
+                                "the log cannot be written, this node takes no part in decisions: "
+                                        + replication.logFailure(),
+                                "fix the cause that the message names, most likely the disk of the data directory, then restart"
+                                        + " this node")));
+        }
+    }
+
+    private void addClusterProblems(List<Problem> found) {
+        boolean early = !context.member().isCaughtUp() && context.clock().uptimeNanos() < STARTUP_GRACE_NANOS;
+        joinStatus.problem().ifPresent(found::add);
+        if (!context.member().inCluster()) {
+            return;
+        }
+        if (!early && joinStatus.isAlone() && expectsOthers()) {
+            found.add(ownMismatch()
+                    .orElseGet(() -> new Problem(
+                            Severity.WARNING,
+                            "network",
+                            "this node is alone: none of the addresses it knows answers",
+                            "start the other nodes, or check the network between them and "
+                                    + context.setup().self().address())));
+        }
+        if (!quorum.isPresent() && !early) {
+            found.add(
+                    quorum.isReachable()
+                            ? noLeader()
+                            : new Problem(
+                                    Severity.CRITICAL,
+                                    "cluster",
+                                    ownMismatch().isPresent()
+                                            ? "no quorum: this node reaches no other voter"
+                                            : quorum.describe(),
+                                    ownMismatch().isPresent()
+                                            ? CHECK_THIS_NODE
+                                            : "start the missing voters, or repair the network; until then nothing can be written, and nothing is lost"));
+        } else if (!context.isSynced() && !early) {
+            found.add(new Problem(
+                    Severity.WARNING,
+                    context.setup().self().name(),
+                    "not synced: this node is still fetching changes that it missed",
+                    "wait; if this persists, check the connection to the leader"));
+        } else if (!early) {
+            redundancyReport.hint().ifPresent(found::add);
+        }
+    }
+
+    private Problem noLeader() {
+        long sinceNanos =
+                context.freshness().currentAtNanos().orElse(context.clock().startedNanos());
+        if (context.nanos() - sinceNanos
+                < MAX_ELECTION_TIMEOUTS * context.tuning().raft().electionMax().toNanos()) {
+            return new Problem(
+                    Severity.WARNING,
+                    "cluster",
+                    "no leader is known at the moment",
+                    "an election usually ends within a second; if this persists, check the logs of the voters");
+        }
+        return new Problem(
+                Severity.CRITICAL,
+                "cluster",
+                "no quorum: enough voters can be reached, but they elect no leader; they cannot vote, do not reach each other, or need further voters",
+                "run awa status on the voters, which know the cause");
+    }
+
+    private boolean expectsOthers() {
+        return !context.setup().join().isEmpty()
+                || context.liveness().peers().stream().anyMatch(this::isExpected);
+    }
+
+    /** Returns a problem if this node is isolated and its own keys or cluster name are probably wrong. */
+    private Optional<Problem> ownMismatch() {
+        return joinStatus
+                .mismatch()
+                .map(problem -> new Problem(
+                        Severity.WARNING,
+                        "network",
+                        "this node is isolated, the others may be online: " + problem.message(),
+                        problem.remedy()));
+    }
+
+    private boolean isExpected(Peer peer) {
+        boolean claimed =
+                context.state().table().find(peer.id()).filter(Node::claimed).isPresent();
+        return claimed && peer.state() != NodeState.LEFT;
+    }
+
+    /** Reduces the problems of nodes in maintenance to information, and adds a notice for each maintenance window. */
+    private List<Problem> inMaintenance(List<Problem> found, List<NodeStatus> nodes) {
+        Optional<MaintenanceWindow> clusterWindow =
+                context.state().failureDecisions().maintenances().ofCluster(context.wallMillis());
+        Set<String> maintained = nodes.stream()
+                .filter(node -> node.maintenance().isPresent())
+                .map(NodeStatus::name)
+                .collect(Collectors.toSet());
+        List<Problem> all = new ArrayList<>();
+        for (Problem problem : found) {
+            all.add(
+                    clusterWindow.isPresent() || maintained.contains(problem.subject())
+                            ? new Problem(Severity.INFO, problem.subject(), problem.message(), problem.remedy())
+                            : problem);
+        }
+        clusterWindow.ifPresent(
+                window -> all.add(maintenanceNotice("cluster", "the whole cluster is ", window, "--all")));
+        for (NodeStatus node : nodes) {
+            node.maintenance()
+                    .filter(window -> !window.wholeCluster())
+                    .ifPresent(window -> all.add(maintenanceNotice(
+                            node.name(), "", window, clusterWindow.isPresent() ? "--all" : node.name())));
+        }
+        return all;
+    }
+
+    private static Problem maintenanceNotice(String subject, String who, MaintenanceWindow window, String ends) {
+        String why = window.reason().isEmpty() ? "" : ": " + window.reason();
+        return new Problem(
+                Severity.INFO,
+                subject,
+                who + "in maintenance until " + window.until() + ", by " + window.author() + why,
+                "it ends automatically, or with: awa maintenance off " + ends);
+    }
+
+    private void addFlappingProblem(NodeStatus node, List<Problem> found) {
+        if (context.state().failureDecisions().alarms().isFlapping(node.id())) {
+            found.add(new Problem(
+                    Severity.WARNING,
+                    node.name(),
+                    "flapping: " + Flapping.START_THRESHOLD + " state changes within " + Flapping.WINDOW.toMinutes()
+                            + " minutes",
+                    "check its log, and memory, load and network of its host; it causes no further alerts until it has"
+                            + " been stable for " + Flapping.WINDOW.toMinutes() + " minutes"));
+        }
+    }
+
+    private void addNodeProblems(NodeStatus node, List<Problem> found) {
+        addFlappingProblem(node, found);
+        switch (node.state()) {
+            case ONLINE -> addOnlineNodeProblems(node, found);
+            case SUSPECT ->
+                found.add(new Problem(
+                        Severity.WARNING,
+                        node.name(),
+                        "suspect: silent",
+                        "wait a second; then it is online or offline"));
+            case OFFLINE ->
+                found.add(new Problem(
+                        node.lifetime() == Lifetime.PERMANENT ? Severity.CRITICAL : Severity.WARNING,
+                        node.name(),
+                        "offline since " + node.since() + ": " + node.reason(),
+                        offlineRemedy(node)));
+            case LEFT ->
+                found.add(new Problem(
+                        Severity.WARNING, node.name(), "left at " + node.since(), "start it again" + orDelete(node)));
+            case UNKNOWN ->
+                found.add(new Problem(
+                        Severity.WARNING,
+                        node.name(),
+                        "never heard by " + context.setup().self().name() + ": " + node.reason(),
+                        ownMismatch().isPresent()
+                                ? CHECK_THIS_NODE
+                                : "start it at " + node.address() + orDelete(node)));
+        }
+    }
+
+    private String offlineRemedy(NodeStatus node) {
+        String address = node.address();
+        if (ownMismatch().isPresent()) {
+            return CHECK_THIS_NODE;
+        }
+        if (refusedPeers.hasOtherKeys(node.host())) {
+            return "if it runs, copy cluster.p12 and cluster.password to it from a node that is online; else start it at "
+                    + address;
+        }
+        return "unreachable".equals(node.reason())
+                ? "check the network to " + address + " and whether its process hangs or its host is down"
+                : "start it at " + address + orDelete(node);
+    }
+
+    /** A deletion is a write, which needs a quorum. */
+    private String orDelete(NodeStatus node) {
+        return quorum.isReachable() ? ", or delete it with: awa node delete " + node.name() : "";
+    }
+
+    private void addOnlineNodeProblems(NodeStatus node, List<Problem> found) {
+        double offset = node.clockOffsetMillis().orElse(0);
+        if (Math.abs(offset) > RoundTrip.MAX_CLOCK_OFFSET_MILLIS) {
+            found.add(new Problem(
+                    Severity.WARNING,
+                    node.name(),
+                    String.format(Locale.ROOT, "its clock differs by %.1f s", offset / 1000),
+                    "synchronize the clocks of both hosts with a time server"));
+        }
+        Optional<NodeFacts> facts = context.peers().factsOf(node.id());
+        if (facts.filter(f -> f.disk() != DiskState.WORKS).isPresent()
+                && !node.id().equals(context.self())) {
+            found.add(new Problem(
+                    Severity.CRITICAL,
+                    node.name(),
+                    "it cannot write its log and takes no part in decisions",
+                    "run awa status on that node to see the reason; most likely the disk of " + node.host()
+                            + " is full or hangs"));
+        }
+        boolean differs = facts.filter(
+                        f -> f.version() == context.state().table().version())
+                .filter(f -> !f.hash().equals(context.state().table().view().hash()))
+                .isPresent();
+        if (differs) {
+            found.add(new Problem(
+                    Severity.CRITICAL,
+                    node.name(),
+                    "its table differs from the one of "
+                            + context.setup().self().name() + " at the same version",
+                    "keep both data directories and report it; then empty the data directory of the node that"
+                            + " is wrong"));
+        }
+        capacityCheck.problem(node).ifPresent(found::add);
+        long lag = node.lag().orElse(0);
+        if (lag > 100) {
+            found.add(new Problem(
+                    Severity.WARNING,
+                    node.name(),
+                    "behind by " + lag + " changes",
+                    "wait; if it grows, check its disk and network"));
+        }
+    }
+
+    private void addSettingProblems(List<Problem> found) {
+        new TreeMap<>(context.tuning().overruled()).forEach((key, effective) -> {
+            String own = context.setup().seedSettings().getOrDefault(key, "");
+            found.add(new Problem(
+                    Severity.INFO,
+                    context.setup().self().name(),
+                    key + " is " + own + " in this node's configuration and " + effective
+                            + " in the cluster, which takes precedence",
+                    "remove it from the configuration, or run: awa config set " + key + " '" + own + "'"));
+        });
+    }
+}

@@ -1,0 +1,3 @@
+package io.arewealive.core.architecture.planted.consensus.machine.status;
+
+public final class LaterPart {}
