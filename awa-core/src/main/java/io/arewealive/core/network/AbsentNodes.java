@@ -6,12 +6,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jgroups.PhysicalAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the former members that are contacted several times a second. A node that has lost its data and is started as the first node knows
+ * Remembers where nodes have been seen, and selects the former members that are contacted several times a second. A node that has lost its data and is started as the first node knows
  * no address, so it learns of its cluster only from these calls, and waits for them before it bootstraps another one. Thread-safe.
  */
 final class AbsentNodes {
@@ -26,9 +28,13 @@ final class AbsentNodes {
     static final int MAX_CALLED = 16;
 
     private static final int MAX_ENTRIES = 512;
+    private static final int MAX_REQUESTERS = 64;
 
     private final LongSupplier nanos;
     private final Map<PhysicalAddress, Member> members = new BoundedMap<>(MAX_ENTRIES);
+
+    /** Limited separately, because a client can claim any number of addresses, which must not displace those of members. */
+    private final Set<PhysicalAddress> requesters = BoundedMap.set(MAX_REQUESTERS);
 
     private final long startNanos;
 
@@ -43,7 +49,10 @@ final class AbsentNodes {
     /** Records the addresses of the other members of the view. */
     synchronized void seen(Collection<PhysicalAddress> addresses) {
         long now = nanos.getAsLong();
-        addresses.forEach(address -> members.put(address, new Member(true, now, now + RETENTION.toNanos())));
+        for (PhysicalAddress address : addresses) {
+            members.remove(address); // the oldest entry is dropped first
+            members.put(address, new Member(true, now, now + RETENTION.toNanos()));
+        }
     }
 
     /** Records that an address is still in the node table or the settings. */
@@ -55,6 +64,22 @@ final class AbsentNodes {
         } else if (now - startNanos < STARTUP.toNanos() && members.size() < MAX_ENTRIES / 2) {
             members.put(address, new Member(false, startNanos, startNanos + STARTUP.toNanos()));
         }
+    }
+
+    /** Records the sender of a discovery request. */
+    synchronized void requested(@Nullable PhysicalAddress address) {
+        if (address != null) {
+            requesters.remove(address);
+            requesters.add(address);
+        }
+    }
+
+    synchronized List<PhysicalAddress> requesters() {
+        return List.copyOf(requesters);
+    }
+
+    synchronized List<PhysicalAddress> formerMembers() {
+        return members.keySet().stream().filter(this::wasSeen).toList();
     }
 
     /** Returns whether an address is or was that of a member. */

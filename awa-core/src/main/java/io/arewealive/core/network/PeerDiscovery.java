@@ -51,8 +51,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerDiscovery extends Discovery {
 
-    private static final int MAX_REMEMBERED = 512;
-    private static final int MAX_REQUESTERS = 64;
     private static final int SEARCHES_PER_MEMBER_CONTACT = 4;
 
     /**
@@ -83,8 +81,6 @@ final class PeerDiscovery extends Discovery {
     private final AbsentNodes absentNodes;
     private final RandomGenerator random;
     private final ViewMode viewMode;
-    private final Set<PhysicalAddress> remembered = Collections.synchronizedSet(new LinkedHashSet<>());
-    private final Set<PhysicalAddress> requesters = Collections.synchronizedSet(new LinkedHashSet<>());
     private final SilentAddresses silentAddresses = new SilentAddresses();
     private final Set<PeerAddress> resolving = ConcurrentHashMap.newKeySet();
     private volatile Predicate<IpAddress> self = address -> false;
@@ -201,8 +197,8 @@ final class PeerDiscovery extends Discovery {
             search.excludeMembers(attempts++ % SEARCHES_PER_MEMBER_CONTACT == 0 ? 1 : 0);
         }
         shuffled(peers).forEach(search::ask);
-        shuffled(copy(remembered)).forEach(search::ask);
-        shuffled(copy(requesters)).forEach(search::ask);
+        shuffled(absentNodes.formerMembers()).forEach(search::ask);
+        shuffled(absentNodes.requesters()).forEach(search::ask);
         search.allAsked();
     }
 
@@ -237,7 +233,7 @@ final class PeerDiscovery extends Discovery {
             PhysicalAddress address = member.equals(local_addr) ? null : physicalAddress(member);
             if (address != null) {
                 silentAddresses.responded(address);
-                remember(remembered, MAX_REMEMBERED, address);
+
                 addresses.add(address);
             }
         }
@@ -248,10 +244,7 @@ final class PeerDiscovery extends Discovery {
     @Override
     public void discoveryRequestReceived(Address sender, String name, PhysicalAddress address) {
         silentAddresses.responded(address);
-        remember(
-                requesters,
-                MAX_REQUESTERS,
-                address); // limited, because a client can claim any number of addresses, and each is contacted
+        absentNodes.requested(address);
         requestListener.accept(sender);
     }
 
@@ -330,25 +323,6 @@ final class PeerDiscovery extends Discovery {
 
     private @Nullable PhysicalAddress physicalAddress(Address member) {
         return (PhysicalAddress) down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, member));
-    }
-
-    private static void remember(Set<PhysicalAddress> places, int most, @Nullable PhysicalAddress address) {
-        if (address == null) {
-            return;
-        }
-        synchronized (places) {
-            places.remove(address);
-            places.add(address);
-            if (places.size() > most) {
-                places.remove(places.iterator().next());
-            }
-        }
-    }
-
-    private static List<PhysicalAddress> copy(Set<PhysicalAddress> places) {
-        synchronized (places) {
-            return new ArrayList<>(places);
-        }
     }
 
     private <T> List<T> shuffled(Collection<T> all) {
