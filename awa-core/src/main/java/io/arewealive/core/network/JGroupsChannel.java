@@ -287,6 +287,11 @@ public final class JGroupsChannel implements Channel {
             if (!hasCluster() && !frame.clusterId().equals(NO_CLUSTER) && link.isReachable(from)) {
                 listener.clusterFound(link.describeAddress(from));
                 listener.memberReached(frame.from());
+            } else if (frame.greeting()
+                    && hasCluster()
+                    && frame.clusterId().equals(clusterId)
+                    && !addressBook.members().contains(frame.from())) {
+                listener.memberReached(frame.from());
             }
             if (!frame.greeting()) {
                 listener.received(frame.from(), frame.clusterId(), frame.incarnation(), frame.body());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.testkit.Ports;
@@ -49,6 +50,29 @@ class TwentyTwoNodesIT {
             for (int i = SIZE - 1; i >= 0; i--) {
                 cluster.start("n" + i, ports.get(i == 10 ? SIZE : i), false, ports.get(0));
             }
+            awaitAllOnline(cluster);
+        }
+    }
+
+    @Test
+    void deletedNodeReturnsWithTheTableOfASmallCluster() throws InterruptedException {
+        List<Integer> ports = Ports.free(SIZE);
+        try (var cluster = new TestCluster(directory, Transport.TCP).withLongTimeout()) {
+            for (int i = 0; i < SIZE; i++) {
+                assertTrue(cluster.start("n" + i, ports.get(i), i == 0, ports.get(0))
+                        .awaitJoined(Duration.ofSeconds(30)));
+                if (i == 5) {
+                    NodeId id = cluster.node("n5").status().viewerId();
+                    cluster.node("n5").close();
+                    awaiting()
+                            .until(() ->
+                                    cluster.node("n0").nodes().delete(id, false).isDone());
+                }
+            }
+            awaiting().until(() -> cluster.node("n0").status().summary().online() == SIZE - 1);
+
+            cluster.start("n5", ports.get(5), false, ports.get(0));
+
             awaitAllOnline(cluster);
         }
     }

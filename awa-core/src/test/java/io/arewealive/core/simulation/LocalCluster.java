@@ -145,7 +145,7 @@ public final class LocalCluster {
     RaftTiming raft = RAFT;
     LivenessTiming liveness = LIVENESS;
     Supplier<Disk> disks = MemoryDisk::new;
-    SizeLimits sizes = SizeLimits.STANDARD;
+    public SizeLimits sizes = SizeLimits.STANDARD;
     int maxVoters = 3;
     public BiConsumer<SimHost, List<Effect>> afterStep = (host, effects) -> {};
 
@@ -478,6 +478,11 @@ public final class LocalCluster {
                 }
             }
         }
+    }
+
+    /** Nodes with a view search for others periodically. */
+    public void search() {
+        hosts.values().stream().filter(host -> !host.isViewSuspended).forEach(this::reachSuspendedSeed);
     }
 
     /** A node without a view answers the discovery request of a new node with a frame. */

@@ -72,6 +72,7 @@ final class Simulation {
                     IntStream.rangeClosed(1, Plan.any(random, 1, plan.size())).toArray());
             clients.start();
             repeat(SimPackages.TICK, packages::tick);
+            repeat(2 * SECOND, cluster::search);
             faults.inject();
             progress.check();
             clients.check();

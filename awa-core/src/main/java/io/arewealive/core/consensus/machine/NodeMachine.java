@@ -133,8 +133,8 @@ public final class NodeMachine {
         this.ownRowUpdates = new OwnRowUpdates(context, submissions);
         this.presence = new NodePresence(context, statusPolling, duties::runSoon);
         this.routing = new TreeRouting(context);
-        this.largeCluster =
-                new LargeClusterMonitoring(context, statusPolling, presence, duties::runSoon, confirmation, routing);
+        this.largeCluster = new LargeClusterMonitoring(
+                context, statusPolling, presence, duties::runSoon, confirmation, routing, random);
         this.alertTimers = new AlertTimers(context, submissions, presence);
 
         this.linearReads = new LinearReads(context, quorum);
@@ -352,6 +352,9 @@ public final class NodeMachine {
             renamed(renamed.id());
         } else if (input instanceof Input.DuplicateNode twin) {
             context.expelled(twin.message());
+        } else if (input instanceof Input.MemberReached member
+                && context.member().inCluster()) {
+            presence.memberReached(member.node());
         } else if (!search.handle(input)) {
             handleRequest(input);
         }

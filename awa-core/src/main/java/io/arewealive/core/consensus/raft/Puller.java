@@ -95,7 +95,7 @@ final class Puller {
     void tick() {
         if (isWaiting() && replica.now >= deadline) {
             asked = Optional.empty();
-            upstream.failed(true);
+            upstream.failed();
         }
     }
 
@@ -228,7 +228,7 @@ final class Puller {
         }
         boolean mayBeElecting = upstream.isPreferred() && upstreamsWithoutLeader < ELECTION_POLLS;
         if (!mayBeElecting) {
-            upstream.failed(false);
+            upstream.failed();
         }
         if (reply.entries().isEmpty()) {
             // Another node may know the leader, as when many nodes start at once. Without a leader, none does.

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the node to pull from: the preferred ones in their order, then a random voter, and any reachable node if no voter replies. A choice
+ * Chooses the node to pull from: the preferred ones in their order, then a random voter, and any reachable node if no voter knows a leader. A choice
  * is kept until it fails or a better one appears. While preferred nodes exist, any other choice is given up after a while.
  */
 final class UpstreamChoice {
@@ -25,8 +25,8 @@ final class UpstreamChoice {
     /** The preferred nodes that have failed since this node last returned to the first one. */
     private final Set<NodeId> failedPreferred = new HashSet<>();
 
-    /** The number of consecutive other nodes that did not reply. */
-    private int silentNodes;
+    /** The number of consecutive other nodes that have failed. The voters that this node knows may all be outdated. */
+    private int failedNodes;
 
     UpstreamChoice(Replica replica) {
         this.replica = replica;
@@ -84,7 +84,7 @@ final class UpstreamChoice {
 
     /** Records a reply with recent information about the leader. */
     void succeeded() {
-        silentNodes = 0;
+        failedNodes = 0;
         if (!preferred.isEmpty() && replica.now - chosenAt > FALLBACK_ELECTIONS * replica.timingNanos.electionMax()) {
             chosenAt = replica.now;
             returnToFirst();
@@ -92,11 +92,11 @@ final class UpstreamChoice {
     }
 
     /** Gives the current node up, because it did not reply or has not heard from a leader recently. */
-    void failed(boolean isSilent) {
+    void failed() {
         if (isPreferred()) {
             current.ifPresent(failedPreferred::add);
         } else {
-            silentNodes = isSilent ? silentNodes + 1 : 0;
+            failedNodes++;
         }
         drop();
     }
@@ -132,7 +132,7 @@ final class UpstreamChoice {
                 .toList();
         List<NodeId> voters =
                 candidates.stream().filter(replica.membership()::isVoter).toList();
-        List<NodeId> nodes = silentNodes >= voters.size() ? candidates : voters;
+        List<NodeId> nodes = failedNodes >= voters.size() ? candidates : voters;
         List<NodeId> others = nodes.stream()
                 .filter(node -> !previous.equals(Optional.of(node)))
                 .toList();

@@ -64,7 +64,7 @@ public sealed interface Input {
         }
     }
 
-    /** A node that belongs to a cluster has answered this one, which belongs to none. */
+    /** A node that belongs to a cluster has answered this one, which belongs to none or is not in its view. */
     record MemberReached(NodeId node) implements Input {}
 
     /** A node's connection was closed. */

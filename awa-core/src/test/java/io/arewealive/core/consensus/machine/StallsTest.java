@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.simulation.LocalCluster;
@@ -138,6 +139,42 @@ class StallsTest {
         cluster.kill(5);
 
         cluster.settle(Duration.ofSeconds(5), 4);
+    }
+
+    @Test
+    void outdatedVotersFindTheNodesThatReplacedThem() {
+
+        start(3);
+        for (int old : List.of(1, 2, 3)) {
+            cluster.kill(old);
+            cluster.start(old + 3, false);
+            cluster.run(Duration.ofSeconds(65));
+        }
+
+        cluster.boot(cluster.host(1));
+        cluster.boot(cluster.host(2));
+        cluster.kill(4);
+
+        cluster.settle(SOON, 1, 2, 5, 6);
+    }
+
+    @Test
+    void deletedNodeReturnsAfterTheViewWasSuspended() {
+        cluster.sizes = new SizeLimits(3, 4, 2);
+        start(3);
+        cluster.start(LocalCluster.node(4, Lifetime.EPHEMERAL), false);
+        cluster.run(SOON);
+        cluster.stop(4);
+        cluster.start(5, false);
+        cluster.start(6, false);
+        cluster.run(SOON);
+        cluster.sizes = SizeLimits.STANDARD; // its own table is that of a small cluster
+
+        cluster.boot(cluster.host(4));
+        cluster.run(SOON);
+        cluster.search();
+
+        cluster.settle(SOON, 1, 4);
     }
 
     private void start(int size) {

@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.liveness.Transition;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
 import io.arewealive.core.consensus.machine.context.PeerFacts;
+import io.arewealive.core.consensus.machine.context.StepClock;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.step.Effect;
@@ -56,7 +57,7 @@ public final class NodePresence implements MachinePart {
     private long transitionCount;
     private long membershipChangeCount;
 
-    /** The nodes that were heard last while this one was catching up. It has connections to them, but may not have their rows yet. */
+    /** The nodes that were heard last while this one was not up to date. It has connections to them, but may not have their rows yet. */
     private final Set<NodeId> contacts = BoundedMap.set(Ring.MAX_SMALL_CLUSTER);
 
     private Set<NodeId> reportedLost = Set.of();
@@ -131,7 +132,7 @@ public final class NodePresence implements MachinePart {
         if (departedNodes.received(in.from(), in.incarnation())) {
             reportLostNodes();
         }
-        if (!context.member().isCaughtUp()) {
+        if (!context.member().isCaughtUp() || (!context.raft().quorum() && isUnlisted(in.from()))) {
             addContacts(List.of(in.from()));
         }
         boolean proof = in.message() instanceof Message.PingReply;
@@ -143,9 +144,23 @@ public final class NodePresence implements MachinePart {
         }
     }
 
+    private boolean isUnlisted(NodeId node) {
+        return context.liveness().peer(node).isEmpty();
+    }
+
+    /**
+     * A member without a view has answered the search of this node. If the row of this node has been deleted, no member contacts it. It waits
+     * after its start, because a copy of a running node has to be rejected first.
+     */
+    public void memberReached(NodeId member) {
+        if (!context.raft().quorum() && context.clock().uptimeNanos() > StepClock.STARTUP_NANOS) {
+            statusPolling.ask(member);
+        }
+    }
+
     /** Adds nodes from which this one may pull as long as it knows no others. */
     public void addContacts(List<NodeId> nodes) {
-        if (contacts.addAll(nodes) && !context.member().isCaughtUp()) {
+        if (contacts.addAll(nodes)) {
             reportReachable();
         }
     }
@@ -184,6 +199,9 @@ public final class NodePresence implements MachinePart {
             changedWithoutQuorum.clear();
         }
         if (context.member().isCaughtUp()) {
+            if (context.raft().quorum()) {
+                contacts.clear();
+            }
             return;
         }
         Optional<NodeId> leader =
@@ -357,6 +375,8 @@ public final class NodePresence implements MachinePart {
         if (online.isEmpty()) {
             online.addAll(sourcesWithoutTable());
         }
+        contacts.stream().filter(this::isUnlisted).forEach(online::add); // the listed nodes may be outdated, too
+
         if (context.member().inCluster()) {
             context.outbox().toRaft(new RaftInput.Reachable(List.copyOf(online)));
         }

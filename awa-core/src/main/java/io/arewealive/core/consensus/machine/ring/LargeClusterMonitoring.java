@@ -16,6 +16,7 @@ import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 
 /**
  * Coordinates failure detection in a cluster of more than six nodes, where each node monitors only its {@link Neighbours}. They report to the
@@ -74,7 +75,8 @@ public final class LargeClusterMonitoring implements MachinePart {
             NodePresence presence,
             Runnable onEvidence,
             FailureConfirmation confirmation,
-            TreeRouting routing) {
+            TreeRouting routing,
+            RandomGenerator random) {
         this.context = context;
         this.statusPolling = statusPolling;
         this.presence = presence;
@@ -86,7 +88,7 @@ public final class LargeClusterMonitoring implements MachinePart {
         this.quorumReturn = new QuorumReturn(context);
         this.distantNodes = new DistantNodes(context, neighbours, presence, quorumReturn);
         this.factsDirectory = new FactsDirectory(context, statusPolling, routing);
-        this.reports = new LeaderReports(context, statusPolling, factsDirectory, routing, quorumReturn);
+        this.reports = new LeaderReports(context, statusPolling, factsDirectory, routing, quorumReturn, random);
         this.relay = new ObservationRelay(context, neighbours, distantNodes);
         this.pullTree = new PullTree(context);
         this.backoff = new OverloadBackoff(context);

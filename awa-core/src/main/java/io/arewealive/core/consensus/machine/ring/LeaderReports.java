@@ -1,7 +1,6 @@
 package io.arewealive.core.consensus.machine.ring;
 
 import io.arewealive.core.consensus.liveness.Peer;
-import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.presence.StatusPolling;
 import io.arewealive.core.consensus.machine.tree.TreeRouting;
@@ -12,6 +11,7 @@ import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /**
  * Sends this node's reports to the leader of a large cluster: at once and then every second while it observes something that differs from the
@@ -31,6 +31,7 @@ final class LeaderReports {
     private final FactsDirectory factsDirectory;
     private final TreeRouting routing;
     private final QuorumReturn quorumReturn;
+    private final RandomGenerator random;
     private List<Observation> observations = List.of();
     private Optional<NodeId> receiver = Optional.empty();
     private DiskState reportedDisk = DiskState.WORKS;
@@ -44,7 +45,9 @@ final class LeaderReports {
             StatusPolling statusPolling,
             FactsDirectory factsDirectory,
             TreeRouting routing,
-            QuorumReturn quorumReturn) {
+            QuorumReturn quorumReturn,
+            RandomGenerator random) {
+        this.random = random;
         this.quorumReturn = quorumReturn;
         this.routing = routing;
         this.context = context;
@@ -129,9 +132,9 @@ final class LeaderReports {
         return Optional.of(new Report(observations, factsDirectory.cursor(), statusPolling.ownFacts()));
     }
 
-    /** The interval depends on the id, so that nodes that have started together do not keep reporting together. */
+    /** The interval is random, so that nodes that have started together do not keep reporting together. */
     private long factsIntervalNanos() {
-        long offset = Math.floorMod(RendezvousHash.of(context.self(), context.self()), INTERVAL_PER_NODE_NANOS);
+        long offset = random.nextLong(INTERVAL_PER_NODE_NANOS);
         return Math.max(
                 MIN_FACTS_INTERVAL_NANOS, context.liveness().nodes().size() * (INTERVAL_PER_NODE_NANOS + offset));
     }
