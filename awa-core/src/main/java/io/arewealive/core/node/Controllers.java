@@ -174,7 +174,7 @@ final class Controllers {
     }
 
     /** An exception would end the loop, and with it the node. */
-    private void isolated(String what, Runnable update) {
+    void isolated(String what, Runnable update) {
         try {
             update.run();
         } catch (RuntimeException e) {

@@ -306,8 +306,13 @@ final class NodeAssembly {
             controllers.snapshotChanged();
             boolean canWork =
                     snapshots.latest().joined() && snapshots.latest().status().quorum();
-            idleLog.update(
-                    !canWork && !plan.standalone() && controllers.leaderships().hasWork(), nanos.getAsLong());
+            controllers.isolated(
+                    "the warning of an idle node",
+                    () -> idleLog.update(
+                            !canWork
+                                    && !plan.standalone()
+                                    && controllers.leaderships().hasWork(),
+                            nanos.getAsLong()));
             if (snapshots.latest().joined()) {
                 store.openNow();
             }

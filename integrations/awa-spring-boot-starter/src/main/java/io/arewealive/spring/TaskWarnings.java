@@ -38,7 +38,12 @@ final class TaskWarnings {
 
     static void checkFirstCall(TaskMethod<LeaderOnly> task, UnaryOperator<String> resolver) {
         for (Scheduled each : AnnotatedElementUtils.findMergedRepeatableAnnotations(task.method(), Scheduled.class)) {
-            String text = resolver.apply(each.fixedRateString() + each.fixedDelayString());
+            String text;
+            try {
+                text = resolver.apply(each.fixedRateString() + each.fixedDelayString());
+            } catch (RuntimeException e) {
+                continue; // Spring reports this, unless scheduling is disabled
+            }
             String interval = text.isEmpty() ? Long.toString(Math.max(each.fixedRate(), each.fixedDelay())) : text;
             if (each.initialDelay() <= 0 && each.initialDelayString().isEmpty() && isLong(interval, each.timeUnit())) {
                 LOG.warn(task.description()

@@ -36,6 +36,10 @@ class StartWarningsIT {
         @LeaderOnly
         @Scheduled(fixedDelayString = "5s")
         void harmlessDelay() {}
+
+        @LeaderOnly
+        @Scheduled(fixedDelayString = "${only.set.with.scheduling}")
+        void harmlessPlaceholder() {}
     }
 
     @Test
