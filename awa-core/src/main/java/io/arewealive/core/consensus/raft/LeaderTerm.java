@@ -246,7 +246,10 @@ final class LeaderTerm {
             return;
         }
         Optional<NodeId> successor = mostCaughtUp();
-        if (membership.voters().contains(replica.self) || transferAttempts >= MAX_TRANSFERS || successor.isEmpty()) {
+        // No other node can be elected while this one alone stands for a pair.
+        boolean isNeeded = membership.voters().contains(replica.self)
+                || !replica.deciders().equals(membership);
+        if (isNeeded || transferAttempts >= MAX_TRANSFERS || successor.isEmpty()) {
             appendMembership(Membership.of(membership.voters()));
         } else {
             transferAttempts++;

@@ -109,6 +109,19 @@ class AloneTest {
     }
 
     @Test
+    void completesItsOwnRemovalBeforeItHandsOver() {
+        var leader = new OneMachine(0, voter(0, 1)).becomeLeader(1);
+        leader.run(decideWithoutNode1(leader));
+        leader.receiveAndWrite(2, new RaftMessage.Position(2, leader.view().lastIndex()));
+
+        leader.run(new RaftInput.ChangeVoters(7, SimCluster.idsOf(2)));
+        leader.receiveAndWrite(
+                2, new RaftMessage.AppendReply(2, 1, leader.view().lastIndex()));
+
+        assertFalse(leader.view().membership().isJoint());
+    }
+
+    @Test
     void rightEndsWhenAnotherLeaderAppears() {
         var follower = new OneMachine(0, voter(0, 1));
         follower.run(decideWithoutNode1(follower));
