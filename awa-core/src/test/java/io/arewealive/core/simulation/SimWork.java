@@ -140,6 +140,7 @@ final class SimWork {
         RecordSnapshot records = context.records().snapshot();
         NodeSnapshot node = context.snapshot().get();
         ClusterSnapshot snapshot = LeadershipStates.snapshot(records, node);
+        leaderships.leasesLost(node.keys().freshness()::isLeaseLost);
         leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
         jobs.leasesLost(node.keys().freshness()::isLeaseLost);
         jobs.decide(JobEntries.snapshot(records, node.status(), snapshot.quorum()), now(), context.clusterTime())

@@ -472,6 +472,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
             leaderships.setTiming(timing.apply(context.snapshot().get()));
             ClusterSnapshot snapshot =
                     LeadershipStates.snapshot(records, context.snapshot().get());
+            leaderships.leasesLost(context.snapshot().get().keys().freshness()::isLeaseLost);
             leadershipStates = snapshot.leadershipStates();
             leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
             afterDecisions.forEach(this::isolated);

@@ -41,6 +41,7 @@ final class HeldLeadership {
 
     Stage stage = Stage.WAITING;
     long number;
+    long claimedNanos;
     long lease;
     Optional<LeaderRecord> holder = Optional.empty();
     long untilNanos;

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -62,6 +63,7 @@ public final class LeadershipRules {
     private long nowNanos;
     private long deadline = NEVER;
     private boolean quorum;
+    private LongPredicate isLeaseLost = requestedNanos -> false;
 
     /** A write whose outcome is not known yet. */
     private record PendingWrite(Decision.Write write, long nanos) {}
@@ -164,6 +166,11 @@ public final class LeadershipRules {
         if (!endedProofDigest.isEmpty() && !endedProofDigest.equals(exitProofDigest)) {
             orphanedLeases.ended(endedProofDigest);
         }
+    }
+
+    /** Reports for which times the cluster may have forgotten the leases that were requested then. A recovery may also apply a claim that had failed. */
+    public void leasesLost(LongPredicate requestedNanos) {
+        isLeaseLost = requestedNanos;
     }
 
     /** Reports the outcome of a write. */
@@ -343,7 +350,7 @@ public final class LeadershipRules {
         }
         leadership.hold(holder, held.lease(), nowNanos, leadership.tenureNanos(timing));
         leadership.isConfirmed = false; // only a renewal sent from now on confirms it, within that time
-        if (holder.start() < incarnation || !leadership.isCandidate) {
+        if (holder.start() < incarnation || !leadership.isCandidate || isLeaseLost.test(leadership.claimedNanos)) {
             leadership.stage = Stage.RELEASING;
             leadership.why = holder.start() < incarnation ? "its process has ended" : RESIGNED;
         }
@@ -368,6 +375,7 @@ public final class LeadershipRules {
                 placement.why(snapshot.self()),
                 Optional.empty());
         leadership.stage = Stage.CLAIMING;
+        leadership.claimedNanos = nowNanos;
         leadership.grantedStopNanos = leadership.stopNanos;
         leadership.isFrozen = leadership.frozen;
         leadership.number = ++lastNumber;

@@ -97,7 +97,14 @@ public final class ScheduleRules {
 
     /** Reports for which times the cluster may have forgotten the leases that existed then. */
     public void leasesLost(LongPredicate nanos) {
-        jobs.values().forEach(job -> job.localRun.ifPresent(local -> local.loseIfBegunAt(nanos)));
+        for (ScheduledJob job : jobs.values()) {
+            // A recovery may apply a claim that had failed, with a token that another node has used.
+            if (job.claim.filter(claim -> nanos.test(claim.sentNanos())).isPresent()) {
+                job.claim = Optional.empty();
+                job.localRun.ifPresent(LocalRun::lose);
+            }
+            job.localRun.ifPresent(local -> local.loseIfBegunAt(nanos));
+        }
     }
 
     /** Returns when the rules interrupt the run of a removed job; empty if the caller does so, and the task determines the outcome. */

@@ -62,6 +62,19 @@ class JobLeaseTest {
     }
 
     @Test
+    void claimFromBeforeRecoveryBeginsNoRun() {
+        register(3_600, JobOptions.DEFAULT);
+        cluster.millis += 100;
+        cluster.run(10);
+
+        cluster.a.rules.leasesLost(nanos -> true);
+        cluster.run(1_000);
+
+        assertEquals(List.of(), cluster.begun);
+        assertEquals(RunState.UNKNOWN, shownOutcome());
+    }
+
+    @Test
     void dueTimeIsNotLostIfLeaseExpiresBeforeRunBegins() {
         register(3_600, JobOptions.DEFAULT);
         cluster.millis += 100;

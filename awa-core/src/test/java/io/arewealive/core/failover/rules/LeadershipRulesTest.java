@@ -17,6 +17,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeadershipRulesTest {
 
@@ -102,6 +104,27 @@ class LeadershipRulesTest {
                 assertTrue(claims || rules.isWaitingForTurn(), "it must decide again when the available nodes change");
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, Renew", "true, Release"})
+    void usesClaimWithUnknownOutcomeOnlyIfNoRecoveryFollowed(boolean isRecovered, String expected) {
+        leaderships.enter("report", 0, false);
+        var claim = (Decision.Claim) decide(true).get(1);
+        leaderships.written(claim.number(), new Outcome.Unknown(done().commandId(), "no answer"), 0);
+        var state = new ClusterSnapshot.LeadershipState(
+                Optional.of(new ClusterSnapshot.HeldLease(claim.holder(), 7, 1)),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        var snapshot = new ClusterSnapshot(SELF, "db-1", true, new TreeMap<>(Map.of("report", state)), Map.of(), true);
+
+        leaderships.leasesLost(nanos -> isRecovered);
+        leaderships.decide(snapshot, 1, Instant.EPOCH);
+
+        assertEquals(
+                expected,
+                leaderships.decide(snapshot, 2, Instant.EPOCH).get(0).getClass().getSimpleName());
     }
 
     private static Outcome done() {
