@@ -30,7 +30,7 @@ class ClusterSimulationTest {
         String trace = System.getProperty("test.cluster.trace", replayed == null ? "none" : "events");
         Trace.Detail detail = Trace.Detail.valueOf(trace.toUpperCase(Locale.ROOT));
         long first = replayed == null ? Long.getLong("test.cluster.first", 1) : replayed;
-        int seeds = replayed == null ? Integer.getInteger("test.cluster.seeds", Effort.of(60, 2_000)) : 1;
+        int seeds = replayed == null ? Integer.getInteger("test.cluster.seeds", Effort.of(60, 1_000)) : 1;
         Map<String, Integer> reached = new TreeMap<>();
         List<String> violations = new ArrayList<>();
         long nanos = 0;

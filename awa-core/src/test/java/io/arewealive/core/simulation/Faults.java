@@ -47,6 +47,8 @@ final class Faults {
 
     boolean haveEnded;
     boolean hasRestored;
+    boolean hasLostEpoch;
+    boolean hasLostRecord;
     private final Simulation simulation;
     private final Set<SimHost> retired = new HashSet<>();
     private final List<Runnable> repairs = new ArrayList<>();
@@ -279,12 +281,13 @@ final class Faults {
     private void restoreDatabase() {
         hasRestored = storages().findAny().isPresent();
         simulation.trace.reached("database restored", hasRestored);
-        cluster.database.ifPresent(SimStorage::restoreBackup);
-        cluster.witness
+        hasLostEpoch |= cluster.database.filter(SimStorage::restoreBackup).isPresent();
+        hasLostRecord |= cluster.witness
                 .filter(each -> each.record.stream()
                         .flatMap(record -> record.starts().keySet().stream())
                         .allMatch(node -> cluster.hosts.get(node).seenRecord.equals(each.record)))
-                .ifPresent(SimStorage::restoreBackup);
+                .filter(SimStorage::restoreBackup)
+                .isPresent();
     }
 
     private Stream<SimStorage> storages() {

@@ -129,6 +129,11 @@ final class KeyClients {
             history.read(call.client(), call.invoked(), now, call.key(), found);
             seen.put(call.key(), found.value().orElse(null));
         }
+        if (answer instanceof Outcome.Done && simulation.random.nextInt(8) == 0) { // a late repetition has no effect
+            simulation.cluster.after(
+                    simulation.random.nextLong(8 * SECOND),
+                    () -> simulation.process(anyHost()).request(call::input, outcome -> {}));
+        }
         next(call.client());
     }
 

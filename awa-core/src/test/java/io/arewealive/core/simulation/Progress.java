@@ -46,6 +46,8 @@ final class Progress {
     /** The longest time that the cluster has needed to work again. */
     long longestNanos;
 
+    private long lastFaultNanos;
+
     private final Simulation simulation;
     private final Map<SimHost, Long> writtenNanos = new HashMap<>();
 
@@ -54,7 +56,8 @@ final class Progress {
     }
 
     void check() {
-        simulation.cluster.run(simulation.faults.hasRestored ? DETECTION.plusSeconds(10) : DETECTION);
+        lastFaultNanos = simulation.cluster.nanos();
+        simulation.cluster.run(simulation.faults.hasLostRecord ? DETECTION.plusSeconds(10) : DETECTION);
         if (simulation.random.nextBoolean()) {
             loseOneIfRedundant();
         }
@@ -62,10 +65,15 @@ final class Progress {
             assertTrue(await(REDUNDANCY_LIMIT, this::showsRedundancy), "no redundancy");
             loseOneIfRedundant();
         }
-        simulation.faults.stopped().forEach(simulation::boot);
+        startStopped();
         if (!recovers()) {
             recoverByForce();
         }
+    }
+
+    private void startStopped() {
+        simulation.faults.stopped().forEach(simulation::boot);
+        lastFaultNanos = simulation.cluster.nanos();
     }
 
     /** Returns whether the cluster works again. If it need not, each node must name the cause. */
@@ -88,6 +96,7 @@ final class Progress {
             simulation.trace.reached("voter lost while the status showed redundancy", true);
             simulation.faults.end(
                     simulation.any(voters.isEmpty() ? simulation.running() : voters), simulation.random.nextBoolean());
+            lastFaultNanos = simulation.cluster.nanos();
             simulation.cluster.run(DETECTION);
             awaitWork(() -> false).ifPresent(stall -> fail("false redundancy: " + stall));
         }
@@ -105,7 +114,7 @@ final class Progress {
                     simulation.running().forEach(host -> simulation.faults.end(host, false));
                     simulation.cluster.run(DETECTION);
                     simulation.cluster.recover(survivor.number());
-                    simulation.faults.stopped().forEach(simulation::boot);
+                    startStopped();
                     awaitWork(() -> false).ifPresent(stall -> fail("no progress after a recovery: " + stall));
                 });
     }
@@ -114,10 +123,11 @@ final class Progress {
         long since = simulation.cluster.nanos();
         simulation.running().forEach(host -> write(simulation.process(host)));
         await(
-                LIMIT,
+                LIMIT.minusNanos(since - lastFaultNanos),
                 () -> findStall(since).isEmpty()
                         || (simulation.cluster.nanos() > since + 10 * SECOND && isHopeless.getAsBoolean()));
-        longestNanos = Math.max(longestNanos, findStall(since).isEmpty() ? simulation.cluster.nanos() - since : 0);
+        longestNanos =
+                Math.max(longestNanos, findStall(since).isEmpty() ? simulation.cluster.nanos() - lastFaultNanos : 0);
         return findStall(since);
     }
 
@@ -172,7 +182,7 @@ final class Progress {
     private boolean isPromised() {
         List<SimHost> running = simulation.running();
         Map<Epoch, RaftView> epochs = simulation.safety.furthest;
-        if (running.isEmpty() || (simulation.faults.hasRestored && epochs.size() > 1)) {
+        if (running.isEmpty() || simulation.faults.hasLostEpoch) {
             return false;
         }
         boolean startsAgain = simulation.cluster.database.isPresent()
@@ -203,7 +213,7 @@ final class Progress {
                         .cluster
                         .witness
                         .flatMap(each -> each.record)
-                        .filter(record -> record.isOf(membership.voters()) && !simulation.faults.hasRestored)
+                        .filter(record -> record.isOf(membership.voters()) && !simulation.faults.hasLostRecord)
                         .filter(record -> record.alone().map(Set::of).orElse(membership.voters()).stream()
                                 .anyMatch(isUp))
                         .isPresent();

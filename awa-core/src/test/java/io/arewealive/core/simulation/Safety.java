@@ -73,7 +73,7 @@ final class Safety {
                 .witness
                 .orElseThrow()
                 .record
-                .filter(record -> record.epoch().equals(host.epoch) && !simulation.faults.hasRestored)
+                .filter(record -> record.epoch().equals(host.epoch) && !simulation.faults.hasLostRecord)
                 .ifPresent(record -> assertEquals(Optional.of(host.id), record.alone(), "alone against the record"));
     }
 

@@ -3,8 +3,10 @@ package io.arewealive.core.simulation;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.machine.context.DiscoverySetup;
+import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.node.Lifetime;
@@ -58,9 +60,11 @@ public final class SimDatabase extends SimStorage {
     }
 
     @Override
-    void restoreBackup() {
+    boolean restoreBackup() {
+        Epoch before = epoch();
         rows.clear();
         rows.putAll(backups.get(random.nextInt(backups.size())));
+        return !epoch().equals(before);
     }
 
     private DiscoveryAnswer execute(List<RowChange> changes) {
@@ -77,5 +81,11 @@ public final class SimDatabase extends SimStorage {
             backups.add(Map.copyOf(rows));
         }
         return new DiscoveryAnswer.Listed(applies, List.copyOf(rows.values()));
+    }
+
+    private Epoch epoch() {
+        var view = new DiscoveryView();
+        view.read(List.copyOf(rows.values()), TIMEOUT, 0);
+        return view.cluster().orElseThrow().epoch();
     }
 }

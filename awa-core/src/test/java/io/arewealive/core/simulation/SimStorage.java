@@ -46,12 +46,14 @@ public abstract class SimStorage {
             reply.accept(failure);
         } else if (random.nextInt(100) < faultPercent) {
             reply.accept(failure);
-            cluster.after(delay + random.nextInt(3) * random.nextLong(1_500_000_000), request::get);
+            cluster.after(delay + random.nextInt(3) * random.nextLong(1_500_000_000), () -> {
+                A unused = request.get();
+            });
         } else {
             cluster.after(delay, () -> reply.accept(request.get()));
         }
     }
 
-    /** Goes back to earlier content, as after a restore or a failover that loses commits. */
-    abstract void restoreBackup();
+    /** Goes back to earlier content, as after a restore or a failover that loses commits. Returns whether a decision is lost. */
+    abstract boolean restoreBackup();
 }

@@ -51,7 +51,9 @@ public final class SimTieBreaker extends SimStorage {
     }
 
     @Override
-    void restoreBackup() {
+    boolean restoreBackup() {
+        var before = record;
         record = backups.get(random.nextInt(backups.size()));
+        return !record.equals(before);
     }
 }

@@ -596,6 +596,7 @@ public final class NodeMachine {
     private void finishStatusRequests() {
         List<Long> finished = statusPolling.finished(presence::stateChanged);
         if (!finished.isEmpty()) {
+            context.changes().hurry(); // the caller may rely on the new clock offsets in the snapshot
             var status = statusBuilder.build();
             finished.forEach(token -> context.emit(new Effect.StatusDone(token, status)));
         }

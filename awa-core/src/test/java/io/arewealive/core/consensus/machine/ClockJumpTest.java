@@ -4,7 +4,9 @@ import static io.arewealive.core.simulation.LocalCluster.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.failover.leadership.ControllerContext;
+import io.arewealive.core.failover.leadership.MajorityClock;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.core.simulation.LocalCluster;
@@ -75,6 +77,27 @@ class ClockJumpTest {
                 assertTrue(Math.abs(error) < 100, error + " ms");
                 cluster.run(Duration.ofMillis(100));
             }
+        }
+    }
+
+    /** {@code AwaCluster.advanceClock} relies on this. */
+    @Test
+    void jumpOfAllClocksCountsAsSoonAsTheStatusIsRefreshed() {
+        IntStream.of(1, 2, 3).forEach(number -> cluster.start(number, number == 1));
+        cluster.run(Duration.ofSeconds(5));
+
+        for (int day = 0; day < 3; day++) {
+            cluster.run(Duration.ofMillis(10));
+            cluster.clockMillis += Duration.ofDays(1).toMillis();
+
+            long token = cluster.request(2, each -> new Input.QueryStatus(each, 1_000_000_000));
+            cluster.runUntil(
+                    Duration.ofSeconds(1),
+                    "the status",
+                    () -> cluster.host(2).answers.containsKey(token));
+
+            Instant wall = Instant.ofEpochMilli(cluster.now().wallMillis());
+            assertEquals(wall, MajorityClock.timeAt(cluster.host(2).snapshot(), cluster.nanos(), wall));
         }
     }
 

@@ -177,6 +177,25 @@ class StallsTest {
         cluster.settle(SOON, 1, 4);
     }
 
+    @Test
+    void nodeWithoutViewFindsTheSuccessorsOfAllThatItKnows() {
+        cluster.sizes = new SizeLimits(3, 3, 2);
+        for (int number = 1; number <= 10; number++) {
+            cluster.start(LocalCluster.node(number, Lifetime.EPHEMERAL), number == 1);
+            cluster.run(Duration.ofSeconds(8));
+            if (number > 5) {
+                cluster.stop(number - 5);
+            }
+        }
+
+        cluster.stop(6);
+        cluster.boot(cluster.host(1));
+        cluster.run(SOON);
+        cluster.search();
+
+        cluster.settle(SOON, 1, 10);
+    }
+
     private void start(int size) {
         for (int number = 1; number <= size; number++) {
             cluster.start(number, number == 1);

@@ -92,7 +92,7 @@ final class VoterSelection {
         available.addAll(candidates);
         if (available.size() == 2
                 && max > 1
-                && available.stream().allMatch(id -> fitsPair(id, available.equals(now)))) {
+                && available.stream().allMatch(id -> fitsPair(id, available.equals(now), leaving))) {
             wanted = available;
         } else {
             shrinkTo(wanted, Math.max(1, odd(Math.min(wanted.size(), max))));
@@ -101,14 +101,15 @@ final class VoterSelection {
     }
 
     /** To become a pair, both nodes must work and reach the same tie-breaker; to remain one, it is enough that both have one configured. */
-    private boolean fitsPair(NodeId id, boolean isPair) {
+    private boolean fitsPair(NodeId id, boolean isPair, Set<NodeId> leaving) {
         TieBreakerPlace place = context.tieBreakerOf(id);
         return !isWitness(id)
                 && (isPair
                         ? place.isGiven()
                         : place.isReached()
                                 && place.equals(context.member().tieBreaker())
-                                && !awaySince.containsKey(id));
+                                && !awaySince.containsKey(id)
+                                && !leaving.contains(id));
     }
 
     private void replaceWitnesses(Set<NodeId> wanted, List<NodeId> candidates) {

@@ -2,11 +2,13 @@ package io.arewealive.core.consensus.machine.ring;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.StepClock;
 import io.arewealive.core.consensus.nodetable.TableView;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +47,7 @@ final class ViewSuspension {
     /** Decides again, and passes changed addresses on. They are also needed after a resumption, until the views have merged. */
     void update() {
         TableView table = context.state().table().view();
-        if (canDoWithoutView(table.nodes())) {
+        if (canDoWithoutView(table.nodes()) && !findsNoNode()) {
             context.topology().suspendView();
             resumeNanos = Optional.empty();
         } else if (context.topology().isViewSuspended()) {
@@ -64,6 +66,14 @@ final class ViewSuspension {
                     .emitFirst(new Effect.SetMemberAddresses(
                             addressesOf(table.nodes()), context.topology().isViewSuspended()));
         }
+    }
+
+    /** The table may be so old that only the search for a view, at the configured addresses, finds the cluster. */
+    private boolean findsNoNode() {
+        return !context.member().isCaughtUp()
+                && !context.raft().quorum()
+                && context.clock().uptimeNanos() > StepClock.STARTUP_NANOS
+                && context.liveness().in(NodeState.ONLINE).isEmpty();
     }
 
     private boolean canDoWithoutView(List<Node> nodes) {
