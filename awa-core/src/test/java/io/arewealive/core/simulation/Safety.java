@@ -91,6 +91,10 @@ final class Safety {
     /** Reports that a process has acquired or renewed the right to exclusive work. */
     void begins(SimProcess process, String name, long token, BooleanSupplier works) {
         workedNanos.put(name, simulation.cluster.nanos());
+        if (simulation.faults.hasLostEpoch) {
+            holders.clear(); // an exception in docs/guarantees.md
+            return;
+        }
         Holder before = holders.put(token, new Holder(process, name, token, works));
         assertTrue(before == null || before.process().equals(process), "a token is given out twice");
         if (before == null) {

@@ -432,6 +432,9 @@ public final class NodeMachine {
                 handleMessage(in.from(), in.incarnation(), message);
             } else if (overtaken) {
                 beginEpoch(in.message().epoch());
+            } else if (message instanceof Message.Ping ping) {
+                // Without a row, its sender would receive no other message of this epoch.
+                context.send(in.from(), statusPolling.answer(ping));
             }
         } else if (message instanceof Message.Join join && context.member().inCluster()) {
             admission.joinRequested(in.from(), join);

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Situations in which a node must not wait for ever, or must say why it does. */
 class StallsTest {
@@ -158,8 +160,9 @@ class StallsTest {
         cluster.settle(SOON, 1, 2, 5, 6);
     }
 
-    @Test
-    void deletedNodeReturnsAfterTheViewWasSuspended() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletedNodeReturnsAfterTheViewWasSuspended(boolean isRecovered) {
         cluster.sizes = new SizeLimits(3, 4, 2);
         start(3);
         cluster.start(LocalCluster.node(4, Lifetime.EPHEMERAL), false);
@@ -168,6 +171,12 @@ class StallsTest {
         cluster.start(5, false);
         cluster.start(6, false);
         cluster.run(SOON);
+        if (isRecovered) {
+            cluster.kill(1);
+            cluster.recover(1);
+            cluster.boot(cluster.host(1));
+            cluster.run(SOON);
+        }
         cluster.sizes = SizeLimits.STANDARD; // its own table is that of a small cluster
 
         cluster.boot(cluster.host(4));
