@@ -13,8 +13,9 @@ import org.jgroups.PhysicalAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers where nodes have been seen, and selects the former members that are contacted several times a second. A node that has lost its data and is started as the first node knows
- * no address, so it learns of its cluster only from these calls, and waits for them before it bootstraps another one. Thread-safe.
+ * Remembers where nodes have been seen, and selects the former members that are contacted several times a second. A node that has lost its data and
+ * is started as the first node knows no address, so it learns of its cluster only from these calls, and waits for them before it bootstraps another
+ * one. Thread-safe.
  */
 final class AbsentNodes {
 

@@ -32,7 +32,10 @@ public interface ChannelListener {
     /** Called when a node that belongs to a cluster has contacted this node from {@code host:port}, and this node belongs to none. */
     default void clusterFound(String place) {}
 
-    /** Called together with {@link #clusterFound}, and for a greeting of a member outside the view. Frames can be sent to that node, even if it is not in the view. */
+    /**
+     * Called together with {@link #clusterFound}, and for a greeting of a member outside the view. Frames can be sent to that node, even if it is
+     * not in the view.
+     */
     default void memberReached(NodeId member) {}
 
     /** Called when any peer has connected to this node, before its handshake, while this node belongs to no cluster. */

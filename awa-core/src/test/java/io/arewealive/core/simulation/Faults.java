@@ -20,7 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Injects the faults of a plan. They overlap, and each lasts from milliseconds to twelve seconds. */
+/** Injects the faults of a plan. They overlap, and each lasts from milliseconds to many seconds. */
 final class Faults {
     enum Kind {
         KILL,
@@ -55,6 +55,7 @@ final class Faults {
     private final SplittableRandom random;
     private final LocalCluster cluster;
     private long maxClockMillis;
+    private long isolatedUntilNanos;
 
     Faults(Simulation simulation) {
         this.simulation = simulation;
@@ -81,6 +82,7 @@ final class Faults {
             injectOne();
         }
         cluster.run(Duration.ofMillis(random.nextInt(4_000)));
+        cluster.run(Duration.ofNanos(Math.max(0, isolatedUntilNanos - cluster.nanos())));
         haveEnded = true;
         simulation.trace.print("faults", "end");
         cluster.lossPercent = 0;
@@ -124,10 +126,8 @@ final class Faults {
             case CUT -> cut(List.of(host), group, true, nanos);
             case CUT_ONE_WAY -> cut(List.of(host), Plan.any(random, group, running), false, nanos);
             case PARTITION -> cut(group, running, true, nanos);
-            case ISOLATION -> {
-                cut(group, running, true, nanos);
-                cutDatabase(group, nanos);
-            }
+            case ISOLATION ->
+                isolate(group, nanos + (cluster.database.isPresent() ? SimDatabase.TIMEOUT.toNanos() : 0));
             case CLOCK_JUMP -> jumpClocks(group, random.nextLong(-18_000_000, 18_000_000));
             case DISK_ERROR -> breakDisk(host, disk -> disk.failAfter(random.nextInt(12)), nanos);
             case DISK_FULL -> breakDisk(host, disk -> disk.limit(0), nanos);
@@ -223,6 +223,13 @@ final class Faults {
             host.frozen = false;
             simulation.process(host).resumedNanos = cluster.nanos();
         });
+    }
+
+    /** The others get the time to form a cluster of their own. */
+    private void isolate(List<SimHost> side, long nanos) {
+        cut(side, simulation.running(), true, nanos);
+        cutDatabase(side, nanos);
+        isolatedUntilNanos = cluster.database.isPresent() ? cluster.nanos() + nanos : 0;
     }
 
     private void cut(List<SimHost> side, List<SimHost> all, boolean bothWays, long nanos) {

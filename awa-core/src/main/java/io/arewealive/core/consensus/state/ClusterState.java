@@ -152,7 +152,10 @@ public final class ClusterState {
         return protocols.getOrDefault(id, Protocol.FIRST);
     }
 
-    /** Returns the index of the latest entry that did more than renew leases or record the progress of a voter; 0 if none was applied since the start. */
+    /**
+     * Returns the index of the latest entry that did more than renew leases or record the progress of a voter; 0 if none was applied since the
+     * start.
+     */
     public long lastChangeIndex() {
         return lastChangeIndex;
     }

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.stream.DoubleStream;
 
 /**
- * The median of the clocks of this node and the online ones that it monitors, so that a single wrong clock does not start jobs. Of an even number of clocks the earlier
- * of the two middle ones counts, so that no job starts too early.
+ * The median of the clocks of this node and the online ones that it monitors, so that a single wrong clock does not start jobs. Of an even number
+ * of clocks the earlier of the two middle ones counts, so that no job starts too early.
  */
 public final class MajorityClock {
 

@@ -168,7 +168,10 @@ public final class LeadershipRules {
         }
     }
 
-    /** Reports for which times the cluster may have forgotten the leases that were requested then. A recovery may also apply a claim that had failed. */
+    /**
+     * Reports for which times the cluster may have forgotten the leases that were requested then. A recovery may also apply a claim that had
+     * failed.
+     */
     public void leasesLost(LongPredicate requestedNanos) {
         isLeaseLost = requestedNanos;
     }

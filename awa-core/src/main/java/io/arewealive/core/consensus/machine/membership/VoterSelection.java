@@ -23,8 +23,8 @@ import java.util.TreeSet;
  *
  * <ul>
  *   <li>One voter becomes three when two more nodes have caught up. It does not become two, since the loss of either would stop the cluster,
- *       unless both reach a tie-breaker. They remain two as long as both have one configured, whether they reach it
- *       or not, and until a third node has caught up. If one of the two is away then, the third node takes its place.
+ *       unless both reach a tie-breaker. They remain two as long as both have one configured, whether they reach it or not, and until a third
+ *       node has caught up. If one of the two is away then, the third node takes its place.
  *   <li>A voter that is about to stop is replaced by a full node that has caught up. If there is none, a permanent node remains a voter, since it
  *       will return: any majority of those who voted can continue, in whatever order they were stopped.
  *   <li>An ephemeral node that stops, and a node whose table entry was deleted, always lose their vote. The number of voters then shrinks to the
