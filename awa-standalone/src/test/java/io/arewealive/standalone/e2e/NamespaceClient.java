@@ -48,7 +48,7 @@ final class NamespaceClient {
     }
 
     private static void list(Path data) {
-        try (Server server = new JmxServers("test").of(data, RESPONSE_TIMEOUT)) {
+        try (Server server = new JmxServers("test").of(data, Duration.ofMinutes(1))) {
             long version = server.nodes().version();
             for (long at = 0; at < version; ) {
                 var page = (ChangesSince.Changes) server.nodes().changesSince(at, 500);
