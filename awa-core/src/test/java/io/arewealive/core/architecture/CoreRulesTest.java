@@ -44,7 +44,7 @@ class CoreRulesTest {
     @Test
     void detectsUseOfLaterPackageOfMachine() {
         assertEquals(
-                List.of("consensus.machine.context.OpenState"),
+                List.of("consensus.machine"),
                 rules.machinePackagesUseOnlyEarlierOnes()
                         .flatMap(rule -> offenders(rule).stream())
                         .toList());
@@ -52,7 +52,7 @@ class CoreRulesTest {
 
     @Test
     void detectsOpenFieldInSharedState() {
-        assertEquals(Set.of("consensus.machine.context.OpenState"), offenders(rules.sharedStateOfMachineIsPrivate()));
+        assertEquals(Set.of("consensus.machine"), offenders(rules.sharedStateOfMachineIsPrivate()));
     }
 
     @Test

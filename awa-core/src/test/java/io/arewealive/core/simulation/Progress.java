@@ -94,8 +94,7 @@ final class Progress {
                     .toList();
             simulation.trace.print("status", "shows redundancy:\n" + simulation.cluster.describe());
             simulation.trace.reached("voter lost while the status showed redundancy", true);
-            simulation.faults.end(
-                    simulation.any(voters.isEmpty() ? simulation.running() : voters), simulation.random.nextBoolean());
+            simulation.faults.end(simulation.any(voters), simulation.random.nextBoolean());
             lastFaultNanos = simulation.cluster.nanos();
             simulation.cluster.run(DETECTION);
             awaitWork(() -> false).ifPresent(stall -> fail("false redundancy: " + stall));
@@ -223,11 +222,13 @@ final class Progress {
     private boolean mustBecomeRedundant() {
         List<SimHost> running = simulation.running();
         int voters = running.get(0).raft().membership().voters().size();
-        return running.size() >= Math.max(voters, simulation.plan.hasTieBreaker() ? 2 : 3);
+        return !simulation.faults.hasLostEpoch
+                && running.size() >= Math.max(voters, simulation.plan.hasTieBreaker() ? 2 : 3);
     }
 
     private boolean showsRedundancy() {
         return simulation.running().stream()
+                .filter(host -> host.raft().membership().isVoter(host.id))
                 .anyMatch(host -> host.snapshot().joined()
                         && problems(host)
                                 .noneMatch(each -> List.of("cluster", "witness", "discovery")

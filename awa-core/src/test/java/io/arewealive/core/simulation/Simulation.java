@@ -42,7 +42,8 @@ final class Simulation {
         cluster = new LocalCluster(random.nextLong());
         trace = new Trace(cluster, detail);
         faults = new Faults(this);
-        cluster.useDefaultProfile(random.nextInt(500, 5_000)); // snapshots need several messages
+        cluster.useDefaultProfile(
+                random.nextInt(500, 5_000) * (plan.size() > 8 ? 8 : 1)); // snapshots need several messages
         cluster.disks = () -> new SimDisk(random.split());
         cluster.syncNanos = random.nextLong(MILLI / 5, Plan.any(random, 2, 6, 30) * MILLI);
         cluster.snapshots = NodeSetup.Snapshots.every(random.nextInt(15, 200));

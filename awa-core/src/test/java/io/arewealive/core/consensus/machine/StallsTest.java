@@ -186,9 +186,10 @@ class StallsTest {
         cluster.settle(SOON, 1, 4);
     }
 
-    @Test
-    void nodeWithoutViewFindsTheSuccessorsOfAllThatItKnows() {
-        cluster.sizes = new SizeLimits(3, 3, 2);
+    @ParameterizedTest
+    @ValueSource(ints = {3, 20})
+    void nodeFindsTheRecoveredSuccessorsOfAllThatItKnows(int maxViewSize) {
+        cluster.sizes = new SizeLimits(3, maxViewSize, 2);
         for (int number = 1; number <= 10; number++) {
             cluster.start(LocalCluster.node(number, Lifetime.EPHEMERAL), number == 1);
             cluster.run(Duration.ofSeconds(8));
@@ -198,9 +199,16 @@ class StallsTest {
         }
 
         cluster.stop(6);
+        cluster.kill(10);
+        cluster.recover(10);
+        cluster.boot(cluster.host(10));
+        cluster.run(SOON);
         cluster.boot(cluster.host(1));
         cluster.run(SOON);
         cluster.search();
+
+        cluster.run(Duration.ofSeconds(2));
+        cluster.search(); // the first one has only shown it the new epoch
 
         cluster.settle(SOON, 1, 10);
     }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 public final class SimPackages {
     public static final long TICK = SimCluster.TICK;
     private static final Map<String, String> VARIABLES =
-            Map.of("start_timeout", "2", "stop_timeout", "2", "timeout", "1");
+            Map.of("start_timeout", "2", "stop_timeout", "2", "timeout", "1", "restarts", "5");
 
     private final SimCluster world;
     private final Map<NodeId, SimHost> hosts = new HashMap<>();

@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
 import io.arewealive.core.consensus.machine.context.Roles;
 import io.arewealive.core.consensus.machine.context.RoundTrip;
+import io.arewealive.core.consensus.machine.context.StepClock;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.node.NodeId;
@@ -47,6 +48,7 @@ public final class StatusPolling implements MachinePart {
     private final PingSchedule schedule;
     private final DistantMeasurements distant;
     private final RoundRobin turns = new RoundRobin();
+    private final RoundRobin searchTurns = new RoundRobin();
     private long lastRequest;
     private long nextProbeNanos;
 
@@ -187,7 +189,20 @@ public final class StatusPolling implements MachinePart {
             turns.take(probed, context.topology().isLargeCluster() ? probed.size() : MAX_PROBES)
                     .forEach(this::ask);
         }
+        searchView();
         distant.takeTurn().forEach(node -> ask(node, Message.Ping.FIRST_MEASUREMENT + ++lastRequest));
+    }
+
+    /** The members of a large cluster send nothing to a node whose row has been deleted, unless it asks. */
+    private void searchView() {
+        if (context.member().inCluster()
+                && !context.raft().quorum()
+                && context.clock().uptimeNanos() > StepClock.STARTUP_NANOS) {
+            List<NodeId> silent = context.topology().otherNodes().stream()
+                    .filter(node -> !context.isOnline(node))
+                    .toList();
+            searchTurns.take(silent, 1).forEach(this::ask);
+        }
     }
 
     @Override
