@@ -68,6 +68,8 @@ class ReplacedInstancesIT {
 
         for (int old : service.numbers()) {
             deployment.add(startsFirst ? 1 : 0);
+            service.awaitRedundancy(); // a platform waits for the readiness of new instances, too
+
             service.awaitRuns(startsFirst ? RUNS_PER_REPLACEMENT / 2 : 0);
             service.stop(old);
             deployment.add(startsFirst ? 0 : 1);
