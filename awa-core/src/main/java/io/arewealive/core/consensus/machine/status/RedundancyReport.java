@@ -125,7 +125,8 @@ final class RedundancyReport {
         return hint(
                 "the loss of " + names(online, " or ") + " too would stop all writes: of " + voters.size() + " voters "
                         + away + (voters.size() - online.size() == 1 ? " is" : " are") + " away",
-                "start " + away + " again; a node that has caught up replaces a voter that is away for a minute");
+                "start " + away + " again; a node that has caught up replaces a voter that is away"
+                        + (voters.size() == 2 ? "" : " for a minute"));
     }
 
     private String names(List<NodeId> ids, String between) {
