@@ -144,6 +144,34 @@ class StallsTest {
     }
 
     @Test
+    void replacementIsRepeatedAfterRecoveryHasLostIt() {
+        start(5);
+        cluster.kill(1);
+        cluster.kill(5);
+        cluster.run(SOON);
+        cluster.join(
+                new Node(
+                        LocalCluster.id(6),
+                        "n5",
+                        "127.0.0.1",
+                        7806,
+                        Lifetime.PERMANENT,
+                        Votes.AUTO,
+                        false,
+                        true,
+                        false),
+                true);
+        cluster.settle(SOON, 6);
+
+        cluster.recover(1);
+        cluster.boot(cluster.host(1));
+        cluster.run(SOON);
+
+        assertTrue(cluster.host(1).snapshot().status().nodes().toString().contains("7806"), problems(6));
+        cluster.settle(SOON, 1, 6);
+    }
+
+    @Test
     void outdatedVotersFindTheNodesThatReplacedThem() {
 
         start(3);

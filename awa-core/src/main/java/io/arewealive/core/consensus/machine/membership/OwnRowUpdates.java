@@ -56,11 +56,16 @@ public final class OwnRowUpdates {
             return;
         }
         nextAttemptNanos = context.nanos() + RETRY_NANOS;
+        // A recovery can bring back the row that this node has replaced.
+        boolean replaces = row.isEmpty() && context.setup().arrival().replace();
         CommandId id = submissions.newCommandId();
         pendingCommand = Optional.of(id);
         submissions.submit(
                 new Envelope(
-                        id, context.wallMillis(), "node:" + own.name(), new Command.Edit(new TableEdit.Announce(own))),
+                        id,
+                        context.wallMillis(),
+                        "node:" + own.name(),
+                        new Command.Edit(new TableEdit.Announce(own, replaces))),
                 new CommandClient.Own(),
                 CommandSubmissions.OWN_TIMEOUT_NANOS);
     }
