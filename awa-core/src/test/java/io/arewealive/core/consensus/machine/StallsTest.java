@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Message;
@@ -141,6 +142,24 @@ class StallsTest {
         cluster.kill(5);
 
         cluster.settle(Duration.ofSeconds(5), 4);
+    }
+
+    @Test
+    void slowTransferOfSnapshotIsNotOvertaken() {
+        cluster.useDefaultProfile(500);
+        cluster.snapshots = NodeSetup.Snapshots.every(20);
+        start(3);
+        cluster.writeAndWait(1, new KvWrite.Set("large", KvValue.of("x".repeat(20_000)), 0));
+        cluster.syncNanos = 20_000_000;
+
+        for (int count = 0; count < 600; count++) {
+            cluster.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
+            if (count == 200) {
+                cluster.start(4, false);
+            }
+        }
+
+        assertTrue(cluster.host(4).snapshot().joined(), problems(4));
     }
 
     @Test

@@ -265,6 +265,7 @@ public final class Replication implements MachinePart {
         } else if (effect instanceof RaftEffect.Send send) {
             send(send);
         } else if (effect instanceof RaftEffect.SendSnapshotChunk chunk) {
+            snapshotSchedule.chunkSent();
             context.emit(new Effect.SendSnapshotChunk(chunk));
         } else if (effect instanceof RaftEffect.Apply apply) {
             apply.entries().forEach(this::apply);

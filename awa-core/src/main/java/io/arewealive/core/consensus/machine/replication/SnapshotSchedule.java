@@ -18,17 +18,24 @@ final class SnapshotSchedule {
 
     private static final int MAX_REQUESTS = 100;
 
+    /** A new snapshot makes the receiver of the current one begin again, so it may wait for this many times its entries. */
+    private static final int TRANSFER_FACTOR = 10;
+
+    private static final long TRANSFER_GAP_NANOS = Duration.ofSeconds(2).toNanos();
+
     private final MachineContext context;
     private final List<Long> requested = new ArrayList<>();
     private final List<Long> served = new ArrayList<>();
     private long lastIndex;
     private long durableIndex;
     private long bytes;
+    private long transferEndNanos;
     private boolean writing;
     private OptionalLong retryNanos = OptionalLong.empty();
 
     SnapshotSchedule(MachineContext context) {
         this.context = context;
+        this.transferEndNanos = context.nanos();
     }
 
     /** The state starts from this snapshot, which is durable. */
@@ -43,6 +50,10 @@ final class SnapshotSchedule {
 
     void applied(Entry entry) {
         bytes += ENTRY_OVERHEAD + entry.payload().length();
+    }
+
+    void chunkSent() {
+        transferEndNanos = context.nanos() + TRANSFER_GAP_NANOS;
     }
 
     void requested(long token) {
@@ -64,7 +75,8 @@ final class SnapshotSchedule {
             return retryNanos.getAsLong() - context.nanos() <= 0;
         }
         var period = context.setup().snapshots();
-        return context.raft().applied() - lastIndex >= period.entries() || bytes >= period.bytes();
+        long factor = transferEndNanos - context.nanos() > 0 ? TRANSFER_FACTOR : 1;
+        return context.raft().applied() - lastIndex >= factor * period.entries() || bytes >= period.bytes();
     }
 
     /** A snapshot is being written. */

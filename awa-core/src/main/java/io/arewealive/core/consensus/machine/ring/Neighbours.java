@@ -6,6 +6,7 @@ import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.liveness.Ring;
 import io.arewealive.core.consensus.liveness.Transition;
 import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.StepClock;
 import io.arewealive.core.consensus.machine.presence.StatusPolling;
 import io.arewealive.core.consensus.nodetable.NodeTableState;
 import io.arewealive.core.consensus.raft.Membership;
@@ -110,12 +111,24 @@ final class Neighbours {
         int running = usesTable ? 1 : context.topology().view().size();
         boolean needsAll = context.discovery().monitorsAllNodes();
         for (Peer peer : context.liveness().peers()) {
-            if (peer.isExpected() || context.topology().view().contains(peer.id()) || context.isPresumedRunning(peer)) {
+            if (peer.isExpected()
+                    || context.topology().view().contains(peer.id())
+                    || context.isPresumedRunning(peer)
+                    || isCountedByLeader(peer)) {
                 running += usesTable ? 1 : 0;
                 needsAll |= context.versions().isKnownToLack(peer.id(), Protocol.NEIGHBOURS);
             }
         }
         context.topology().sizeDetermined(running > context.tuning().sizes().fullMesh() && !needsAll);
+    }
+
+    /** A leader that monitored all nodes would have recorded the loss by now. It relies on the reports of neighbours instead. */
+    private boolean isCountedByLeader(Peer peer) {
+        return peer.state() == NodeState.UNKNOWN
+                && context.isOnlineInLog(peer.id())
+                && context.isSynced()
+                && !context.isLeader()
+                && context.clock().uptimeNanos() > 3 * StepClock.STARTUP_NANOS;
     }
 
     /**
