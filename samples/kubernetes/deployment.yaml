@@ -19,7 +19,7 @@ spec:
       labels:
         app: orders
     spec:
-      # The loss of one host must not take two instances with it.
+      # The loss of one host should not take all instances with it. Pods of the former release do not count.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -27,12 +27,14 @@ spec:
           labelSelector:
             matchLabels:
               app: orders
+          matchLabelKeys: [pod-template-hash]
       containers:
         - name: orders
           image: orders:1.0
           ports:
             - name: awa
               containerPort: 7800
+          # Keep awa out of this group: pods that wait for a quorum would block the rollout that restores it.
           readinessProbe:
             httpGet:
               path: /actuator/health/readiness
@@ -41,6 +43,10 @@ spec:
             - secretRef:
                 name: orders-database
           env:
+            - name: AWA_BIND
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
             - name: AWA_DISCOVERY_KEYS
               value: database
             - name: AWA_DATA
@@ -49,7 +55,7 @@ spec:
             - name: awa
               mountPath: /var/lib/awa
       volumes:
-        # A container that is restarted in its pod keeps its data and its vote.
+        # A container that is restarted in its pod need not load the data again.
         - name: awa
           emptyDir: {}
 ---

@@ -31,17 +31,31 @@ spec:
     spec:
       securityContext:
         fsGroup: 1000
+      # The loss of one host must not take two instances with it.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: orders
+          matchLabelKeys: [controller-revision-hash]
       containers:
         - name: orders
           image: orders:1.0
           ports:
             - name: awa
               containerPort: 7800
+          # Keep awa out of this group: pods that wait for a quorum would block the rollout that restores it.
           readinessProbe:
             httpGet:
               path: /actuator/health/readiness
               port: 8080
           env:
+            - name: AWA_BIND
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
             - name: AWA_JOIN
               value: orders-headless:7800
             - name: AWA_EXPECTED_INSTANCES
