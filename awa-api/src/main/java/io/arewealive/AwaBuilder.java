@@ -61,9 +61,10 @@ public final class AwaBuilder {
 
     /**
      * Lets the instances find each other through a database that all of them use. They register in the table {@code awa_discovery}, which
-     * is created if it is missing, and form one cluster. The table is also the tie-breaker of two instances.
+     * is created if it is missing, and form one cluster. The table also holds the data of the cluster, which its readers can see.
      *
-     * <p>A running cluster continues while the database is down. Instances on several hosts also need {@link #keys} or
+     * <p>By default, work continues with the database and any one voter, or with all of two or more voters while the database is down
+     * ({@code awa.discovery.quorum}). Instances on several hosts also need {@link #keys} or
      * {@link #keysInDatabase}. AWA never closes the data source, and returns each connection after a few statements.
      */
     public AwaBuilder database(DataSource database) {
@@ -81,6 +82,7 @@ public final class AwaBuilder {
     /**
      * Lets the remaining instances of a cluster with a {@link #database} continue when its quorum is permanently lost. Acknowledged writes
      * that only the lost instances had are lost with them. Must be the same on all instances.
+     * Meant for {@code awa.discovery.quorum=instances}.
      */
     public AwaBuilder recoverAutomatically() {
         return set("awa.discovery.recover", "true");

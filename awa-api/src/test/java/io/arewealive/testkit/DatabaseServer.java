@@ -41,6 +41,11 @@ public abstract class DatabaseServer implements AutoCloseable {
     /** Sends a signal to all processes of the server; after {@code STOP} it accepts connections, but does not respond. */
     public abstract void signal(String signal) throws IOException;
 
+    /** Ends all processes of the server with SIGKILL. */
+    public void kill() throws IOException {
+        stop();
+    }
+
     abstract boolean isRunning();
 
     @Override

@@ -1,5 +1,6 @@
 package io.arewealive.testkit;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -66,6 +68,20 @@ public final class Postgres extends DatabaseServer {
         long postmaster = postmaster();
         assertTrue(Processes.signal(postmaster, signal));
         ProcessHandle.of(postmaster).orElseThrow().children().forEach(child -> Processes.signal(child.pid(), signal));
+    }
+
+    @Override
+    public void kill() throws IOException {
+        signal("STOP");
+        ProcessHandle postmaster = ProcessHandle.of(postmaster()).orElseThrow();
+        List<ProcessHandle> all =
+                Stream.concat(postmaster.children(), Stream.of(postmaster)).toList();
+        all.forEach(ProcessHandle::destroyForcibly);
+        // An ended process has no command, even if no parent collects it.
+        await().atMost(1, TimeUnit.MINUTES)
+                .until(() -> all.stream()
+                        .allMatch(process -> process.info().command().isEmpty()));
+        Files.delete(data().resolve("postmaster.pid"));
     }
 
     private long postmaster() throws IOException {

@@ -18,7 +18,6 @@ import java.util.Optional;
 
 /** Opens the keys of the cluster: from the configured file, or from the discovery table. */
 record KeySource(AwaConfig config, InstantSource wallClock) {
-    private static final String ROW = "keys";
 
     /** Returns the keys in {@code awa.security.keystore}, if that is set. */
     Optional<ClusterKeys> openFile() {
@@ -42,7 +41,7 @@ record KeySource(AwaConfig config, InstantSource wallClock) {
                     ? dataDirectory.get().resolve("cluster-keys.p12")
                     : Files.createTempFile("awa-keys-", ".p12");
             closeSequence.add(() -> Files.deleteIfExists(file));
-            PortableKeys keys = table.findOrInsert(ROW, () -> newKeys(file.resolveSibling(".")))
+            PortableKeys keys = table.findOrInsert(DiscoveryRow.KEYS, () -> newKeys(file.resolveSibling(".")))
                     .decode(values -> new PortableKeys(values.next(), values.next()));
             keys.writeTo(file);
             return ClusterKeys.open(file, keys.password(), wallClock);

@@ -74,6 +74,7 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel) {
         return Optional.of(config.start().discovery())
                 .filter(DiscoverySettings::database)
                 .map(own -> new DiscoverySetup(
+                        own.quorum(),
                         own.recover(),
                         settings -> ClusterSettings.apply(config, settings)
                                 .start()

@@ -7,6 +7,7 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.machine.NodeMachine;
+import io.arewealive.core.consensus.machine.membership.GracefulLeave;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftMessage;
@@ -94,7 +95,6 @@ import javax.management.MBeanServer;
 final class NodeAssembly {
 
     private static final AsyncLogger LOG = AsyncLogger.of(NodeAssembly.class);
-    private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(1_500);
 
     /** How long a node that returns to its cluster tries to catch up before it opens its SQL database. */
     private static final Duration STORE_DELAY = Duration.ofMillis(500);
@@ -266,8 +266,10 @@ final class NodeAssembly {
         var managementInterfaces = closeSequence.add(new ManagementInterfaces(statusAssembler, threads));
         closeSequence.add(channel);
         closeSequence.add(calls::close);
+        Duration leaveTimeout = GracefulLeave.timeout(
+                discovery.map(any -> config.start().discovery().quorum()));
         closeSequence.add(() -> calls.tryAsk(
-                Effect.LeaveDone.class, LEAVE_TIMEOUT, token -> new Input.Leave(token, LEAVE_TIMEOUT.toNanos())));
+                Effect.LeaveDone.class, leaveTimeout, token -> new Input.Leave(token, leaveTimeout.toNanos())));
 
         writer.start();
         store.start(storeDelay(cluster.isPresent()));
@@ -292,7 +294,11 @@ final class NodeAssembly {
                 () -> snapshots.latest().status(), // only the list of nodes is used
                 (to, message) -> channel.send(to, MessageCodec.encode(message))));
         receiver.setRequestListener((from, sender, message) -> {
-            if (data.identity().clusterId().equals(Optional.of(sender))) {
+            // An instance with a copy of the database has the id of the cluster, too.
+            boolean isMember = discovery.isEmpty()
+                    || snapshots.latest().table().nodes().stream()
+                            .anyMatch(node -> node.id().equals(from));
+            if (isMember && data.identity().clusterId().equals(Optional.of(sender))) {
                 requests.received(from, message);
             }
         });

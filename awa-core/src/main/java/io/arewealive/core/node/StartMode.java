@@ -13,6 +13,7 @@ import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.FencingTokens;
 import io.arewealive.core.consensus.state.OfflineLogSurvey;
 import io.arewealive.core.consensus.step.BootstrapPromise;
+import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.failover.jobs.LastRecovery;
 import io.arewealive.core.network.Channel;
 import io.arewealive.core.runtime.LogWriter;
@@ -167,8 +168,8 @@ final class StartMode {
             }
 
             @Override
-            public FileLog formCluster(ClusterEntry cluster) {
-                return StartMode.this.formCluster(cluster);
+            public FileLog formCluster(Effect.FormCluster form) {
+                return StartMode.this.formCluster(form);
             }
 
             @Override
@@ -179,16 +180,18 @@ final class StartMode {
         };
     }
 
-    private FileLog formCluster(ClusterEntry cluster) {
+    private FileLog formCluster(Effect.FormCluster form) {
+        ClusterEntry cluster = form.cluster();
         long now = wallMillis.getAsLong();
-        var initial = OfflineLogSurvey.of(cluster.clusterId(), readClosedLog())
+        var initial = OfflineLogSurvey.of(cluster.clusterId(), form.storedLog().orElseGet(this::readClosedLog))
                 .form(
                         data.identity().node(),
                         cluster,
                         config.clusterSeed(),
                         LastRecovery.write(
                                 Instant.ofEpochMilli(cluster.stoppedMillis().orElse(now))),
-                        now);
+                        now)
+                .with(form.rule());
         data.formCluster(cluster.clusterId(), cluster.epoch(), initial.meta(), initial.data());
         return data.openLog(LogOptions.standard(), nanos);
     }

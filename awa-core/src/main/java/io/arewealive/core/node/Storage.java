@@ -24,7 +24,10 @@ record Storage(AwaConfig config, AwaProvider.Plan plan, InstantSource wallClock)
     Optional<DiscoveryTable> discoveryTable() {
         return plan.dataSource("awa.discovery")
                 .filter(unused -> config.start().discovery().database())
-                .map(database -> new DiscoveryTable(database, config.identity().cluster()));
+                .map(database -> new DiscoveryTable(
+                        database,
+                        config.identity().cluster(),
+                        config.start().discovery().createsTable()));
     }
 
     /** Returns what opens the tie-breaker, if there is one. */

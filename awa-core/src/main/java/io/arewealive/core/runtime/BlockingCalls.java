@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Makes calls to a database or file server on a thread of their own. While a call is blocked, only one further call is queued; others are
- * dropped. Thread-safe.
+ * Makes calls to a database or file server on a thread of their own. While a call is blocked, only the latest calls are queued.
+ * Thread-safe.
  *
  * @param <T> the client that makes the calls
  */
@@ -26,6 +26,7 @@ final class BlockingCalls<T> implements AutoCloseable {
     private static final int MAX_ABANDONED = 8;
 
     private final ThreadFactory threads;
+    private final int maxQueued;
     private final Supplier<T> opener;
     private final Consumer<T> closer;
     private final LongSupplier nanos;
@@ -34,8 +35,9 @@ final class BlockingCalls<T> implements AutoCloseable {
     private boolean closed;
 
     /** @param opener creates a client; called again after a call that never returned */
-    BlockingCalls(ThreadFactory threads, Supplier<T> opener, Consumer<T> closer, LongSupplier nanos) {
+    BlockingCalls(ThreadFactory threads, int maxQueued, Supplier<T> opener, Consumer<T> closer, LongSupplier nanos) {
         this.threads = threads;
+        this.maxQueued = maxQueued;
         this.opener = opener;
         this.closer = closer;
         this.nanos = nanos;
@@ -60,11 +62,17 @@ final class BlockingCalls<T> implements AutoCloseable {
         closer.accept(caller.client);
     }
 
+    /** Unlike {@code DiscardOldestPolicy}, this does not try again if no thread can be created. */
+    private static void replaceOldest(Runnable call, ThreadPoolExecutor executor) {
+        executor.getQueue().poll();
+        executor.getQueue().add(call);
+    }
+
     /** A thread with its own client. */
     private final class Caller {
         private final T client = opener.get();
         private final ThreadPoolExecutor thread = new RejectingExecutor(
-                threads, 1, 1, Duration.ZERO, new LinkedBlockingQueue<>(1), new ThreadPoolExecutor.DiscardPolicy());
+                threads, 1, 1, Duration.ZERO, new LinkedBlockingQueue<>(maxQueued), BlockingCalls::replaceOldest);
 
         // guarded by this
         private Optional<Long> beganNanos = Optional.empty();

@@ -6,6 +6,8 @@ import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.discovery.LogAnswer;
+import io.arewealive.core.consensus.discovery.LogRequest;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
@@ -24,10 +26,13 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Reads and writes the discovery table on the thread {@code awa-discovery}. */
+/** Reads and writes the discovery table on the thread {@code awa-discovery}, so with one connection at a time. */
 public final class DiscoveryCaller implements AutoCloseable {
     private static final AsyncLogger LOG = AsyncLogger.of(DiscoveryCaller.class);
     private static final Duration DEREGISTER_TIMEOUT = Duration.ofMillis(500);
+
+    /** One request of each kind: for the rows, and to write, read and delete the log. */
+    private static final int MAX_QUEUED = 4;
 
     private final BlockingCalls<DiscoveryTable> calls;
     private final Mailbox mailbox;
@@ -37,14 +42,28 @@ public final class DiscoveryCaller implements AutoCloseable {
     public DiscoveryCaller(
             Threads threads, DiscoveryTable table, Mailbox mailbox, UnaryOperator<String> masking, LongSupplier nanos) {
         this.calls = new BlockingCalls<>(
-                threads.factory("awa-discovery-" + threads.node()), () -> table, unused -> {}, nanos);
+                threads.factory("awa-discovery-" + threads.node()), MAX_QUEUED, () -> table, unused -> {}, nanos);
         this.mailbox = mailbox;
         this.masking = masking;
     }
 
     /** Makes a request in the background and sends its result to the mailbox. */
-    public void ask(Effect.QueryDiscovery query) {
-        calls.submit(table -> new Input.DiscoveryAnswered(query.request(), answer(table, query)), mailbox::result);
+    public void ask(Effect.DatabaseQuery effect) {
+        if (effect instanceof Effect.QueryLog query) {
+            calls.submit(
+                    table -> new Input.LogAnswered(query.number(), answer(table, query.request())), mailbox::result);
+        } else if (effect instanceof Effect.QueryDiscovery query) {
+            calls.submit(table -> new Input.DiscoveryAnswered(query.request(), answer(table, query)), mailbox::result);
+        }
+    }
+
+    private LogAnswer answer(DiscoveryTable table, LogRequest request) {
+        try {
+            return table.execute(request);
+        } catch (SQLException | RuntimeException e) {
+            return new LogAnswer.Failed(
+                    masking.apply(FailureText.firstLine(e))); // further lines can quote stored values
+        }
     }
 
     private DiscoveryAnswer answer(DiscoveryTable table, Effect.QueryDiscovery query) {

@@ -32,7 +32,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
     private final KeyHistory keys;
     private final ReachabilityCheck reachability;
     private final Consumer<Effect.QueryTieBreaker> tieBreaker;
-    private final Consumer<Effect.QueryDiscovery> discovery;
+    private final Consumer<Effect.DatabaseQuery> discovery;
 
     /** Creates a dispatcher for these components. */
     public EffectDispatcher(
@@ -46,7 +46,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
             KeyHistory keys,
             ReachabilityCheck dialer,
             Consumer<Effect.QueryTieBreaker> witness,
-            Consumer<Effect.QueryDiscovery> discovery,
+            Consumer<Effect.DatabaseQuery> discovery,
             UnaryOperator<String> wording) {
         this.wording = wording;
         this.node = threads.node();
@@ -85,7 +85,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
             store.rebuild(image);
         } else if (effect instanceof Effect.QueryTieBreaker ask) {
             tieBreaker.accept(ask);
-        } else if (effect instanceof Effect.QueryDiscovery query) {
+        } else if (effect instanceof Effect.DatabaseQuery query) {
             discovery.accept(query);
         } else if (effect instanceof Effect.Publish publish) {
             snapshots.publish(publish.snapshot());

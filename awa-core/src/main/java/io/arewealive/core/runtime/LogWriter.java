@@ -3,7 +3,6 @@ package io.arewealive.core.runtime;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RecoveredState;
@@ -77,7 +76,7 @@ public final class LogWriter implements AutoCloseable {
         FileLog startEpoch(Epoch epoch);
 
         /** Like {@link #startEpoch}, but the new log begins with everything in the closed one, and with this node as the only voter. */
-        FileLog formCluster(ClusterEntry cluster);
+        FileLog formCluster(Effect.FormCluster form);
     }
 
     /** Creates a writer that has not been started. It closes the log when it is closed. */
@@ -190,7 +189,7 @@ public final class LogWriter implements AutoCloseable {
                 mailbox.result(new Input.EpochBegun(begun.epoch()));
             }
         } else if (effect instanceof Effect.FormCluster form && !failed) {
-            retryWhileStalled(() -> formCluster(form.cluster()));
+            retryWhileStalled(() -> formCluster(form));
         } else if (effect instanceof Effect.MarkOutdated old && !failed) {
             retryWhileStalled(() -> identity.outdated(old.message()));
         } else if (effect instanceof Effect.StorePromise
@@ -199,6 +198,8 @@ public final class LogWriter implements AutoCloseable {
             executeJoin(effect);
         } else if (effect instanceof Effect.SaveSnapshot save) {
             save(save);
+        } else if (effect instanceof Effect.EncodeSnapshot wanted) {
+            encode(wanted);
         } else if (effect instanceof Effect.SendSnapshotChunk send) {
             send(send.work());
         } else if (effect instanceof Effect.TrimLog trim && !failed) {
@@ -268,10 +269,19 @@ public final class LogWriter implements AutoCloseable {
         log = identity.startEpoch(epoch);
     }
 
-    private void formCluster(ClusterEntry cluster) {
+    private void formCluster(Effect.FormCluster form) {
         closeLog();
-        log = identity.formCluster(cluster);
-        mailbox.result(new Input.ClusterFormed(cluster, log.recovered()));
+        log = identity.formCluster(form);
+        mailbox.result(new Input.ClusterFormed(form.cluster(), log.recovered()));
+    }
+
+    private void encode(Effect.EncodeSnapshot wanted) {
+        try {
+            mailbox.result(
+                    new Input.SnapshotEncoded(wanted.meta(), wanted.data().get()));
+        } catch (Throwable e) { // for example for lack of memory; the request is repeated
+            LOG.warn("node={} the snapshot for the database failed: {}", node, e.toString());
+        }
     }
 
     private void save(Effect.SaveSnapshot save) {

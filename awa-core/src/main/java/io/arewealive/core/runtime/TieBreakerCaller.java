@@ -44,7 +44,7 @@ public final class TieBreakerCaller implements AutoCloseable {
             UnaryOperator<String> masking,
             LongSupplier nanos) {
         this.calls = new BlockingCalls<>(
-                threads.factory("awa-tiebreaker-" + threads.node()), witness, TieBreaker::close, nanos);
+                threads.factory("awa-tiebreaker-" + threads.node()), 1, witness, TieBreaker::close, nanos);
         this.records = memory;
         this.mailbox = mailbox;
         this.masking = masking;

@@ -1,5 +1,6 @@
 package io.arewealive.core.settings;
 
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,8 @@ import java.util.function.Predicate;
 public record DiscoverySettings(
         boolean database,
         boolean keysInDatabase,
+        QuorumSetting quorum,
+        boolean createsTable,
         boolean recover,
         Duration timeout,
         Optional<Integer> expectedInstances) {
@@ -35,6 +38,16 @@ public record DiscoverySettings(
                     ValueTypes.choice(KeySource.class),
                     "Where the cluster's keys are: in awa.security.keystore, or in the database, so that anyone who can read it may join.")
             .defaultsTo("keystore");
+    private static final KeySpec<QuorumSetting> QUORUM = KeySpec.of(
+                    "awa.discovery.quorum",
+                    ValueTypes.choice(QuorumSetting.class),
+                    "What work needs: the database and any instance; the database and a voter, or all voters (mixed); or a majority of the instances.")
+            .defaultsTo("mixed");
+    private static final KeySpec<Boolean> CREATE_TABLE = KeySpec.of(
+                    "awa.discovery.create-table",
+                    ValueTypes.flag(),
+                    "Whether AWA creates the table awa_discovery if it is missing.")
+            .defaultsTo("true");
     private static final KeySpec<Boolean> RECOVER = KeySpec.of(
                     "awa.discovery.recover",
                     ValueTypes.flag(),
@@ -61,13 +74,15 @@ public record DiscoverySettings(
     }
 
     static List<KeySpec<?>> all() {
-        return List.of(METHOD, KEYS, RECOVER, TIMEOUT, EXPECTED);
+        return List.of(METHOD, KEYS, QUORUM, CREATE_TABLE, RECOVER, TIMEOUT, EXPECTED);
     }
 
     static DiscoverySettings of(SettingValues values, Duration lease) {
         return new DiscoverySettings(
                 values.get(METHOD) == Method.DATABASE,
                 values.get(KEYS) == KeySource.DATABASE,
+                values.get(QUORUM),
+                values.get(CREATE_TABLE),
                 values.get(RECOVER),
                 Collections.max(List.of(values.get(TIMEOUT), lease.multipliedBy(MIN_LEASES_PER_TIMEOUT))),
                 values.find(EXPECTED));

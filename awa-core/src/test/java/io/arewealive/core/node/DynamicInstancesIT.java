@@ -72,6 +72,10 @@ class DynamicInstancesIT {
         return instance(name).port(0).database(database).set("awa.discovery.timeout", "6s");
     }
 
+    private AwaBuilder withMajority(String name) {
+        return withDatabase(name).set("awa.discovery.quorum", "instances");
+    }
+
     private Awa start(AwaBuilder builder) {
         Awa awa = builder.start();
         started.add(awa);
@@ -99,7 +103,7 @@ class DynamicInstancesIT {
     }
 
     @Test
-    void oneTableProvidesAddressesKeysAndTieBreaker() throws SQLException {
+    void oneTableProvidesAddressesKeysAndLog() throws SQLException {
         Awa one = start(withDatabase("one").keysInDatabase());
         Awa two = start(Awa.builder()
                 .cluster("orders")
@@ -122,8 +126,8 @@ class DynamicInstancesIT {
 
     @Test
     void instanceThatHasLeftContinuesWithItsDataAndMakesUpMissedRun() {
-        Awa one = start(withDatabase("one"));
-        Awa two = start(withDatabase("two"));
+        Awa one = start(withMajority("one"));
+        Awa two = start(withMajority("two"));
         awaitVoters(one, two);
         Schedule hourly = Schedule.every(Duration.ofHours(1));
         one.failover().schedule("report", hourly, JobOptions.DEFAULT.withFixedDelay(), run -> {});
@@ -138,12 +142,12 @@ class DynamicInstancesIT {
         two.close();
 
         InstantSource later = InstantSource.offset(InstantSource.system(), Duration.ofHours(3));
-        Awa again = start(withDatabase("one").resource(InstantSource.class, later));
+        Awa again = start(withMajority("one").resource(InstantSource.class, later));
         again.failover().schedule("report", hourly, JobOptions.DEFAULT.withFixedDelay(), run -> {});
         awaitVoters(again);
         awaiting().until(() -> again.status().jobs().get(0).lastSuccess().isPresent());
         assertTrue(again.keyValue().grant(Duration.ofMinutes(1)).orElseThrow().lease() > token);
-        Awa returned = start(withDatabase("two").resource(InstantSource.class, later));
+        Awa returned = start(withMajority("two").resource(InstantSource.class, later));
         awaitVoters(again, returned);
         awaiting()
                 .untilAsserted(() ->
@@ -158,7 +162,7 @@ class DynamicInstancesIT {
         ClusterLock lock = awa.failover().tryLock("import", Duration.ofHours(1)).orElseThrow();
         assertTrue(lock.isHeld());
 
-        var table = new DiscoveryTable(database, "orders");
+        var table = new DiscoveryTable(database, "orders", true);
         var other =
                 new DiscoveryRow(ClusterEntry.KEY, 1, new ClusterEntry(UUID.randomUUID(), Epoch.FIRST, 0).content());
         assertTrue(table.change(List.of(
@@ -243,7 +247,7 @@ class DynamicInstancesIT {
     void readOnlyDatabaseStopsStartThatFailsFast() throws SQLException {
         var readOnly = new JdbcDataSource();
         readOnly.setUrl("jdbc:h2:" + home.resolve("replica"));
-        assertEquals(List.of(), new DiscoveryTable(readOnly, "orders").listIfWritable());
+        assertEquals(List.of(), new DiscoveryTable(readOnly, "orders", true).listIfWritable());
         readOnly.setUrl(readOnly.getUrl() + ";ACCESS_MODE_DATA=r");
         try (Connection keptOpen = readOnly.getConnection()) {
             assertTrue(keptOpen.isReadOnly());

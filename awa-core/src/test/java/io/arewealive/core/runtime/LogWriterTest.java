@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.HardState;
@@ -197,7 +196,7 @@ class LogWriterTest {
         public void joined(UUID clusterId) {}
 
         @Override
-        public FileLog formCluster(ClusterEntry cluster) {
+        public FileLog formCluster(Effect.FormCluster form) {
             throw new UnsupportedOperationException();
         }
 

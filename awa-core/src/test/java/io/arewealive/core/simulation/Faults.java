@@ -3,12 +3,10 @@ package io.arewealive.core.simulation;
 import static io.arewealive.core.simulation.Simulation.MILLI;
 import static io.arewealive.core.simulation.Simulation.SECOND;
 
-import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.step.Effect;
-import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.storage.log.SimDisk;
-import io.arewealive.node.Lifetime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -196,14 +194,11 @@ final class Faults {
         process.work.close();
         process.after(
                 300 * MILLI,
-                () -> process.request(token -> new Input.Leave(token, 1_500 * MILLI), left -> {
-                    cluster.database
-                            .filter(table ->
-                                    host.self.lifetime() == Lifetime.EPHEMERAL && !table.cutOff.contains(host.id))
-                            .ifPresent(table -> table.rows.remove(InstanceEntry.keyOf(host.id)));
+                () -> process.request(cluster::leave, left -> {
+                    cluster.database.ifPresent(table -> table.deregister(host));
                     exit.run();
                 }));
-        repairAfter(3 * SECOND, exit);
+        repairAfter((simulation.plan.quorum() == QuorumSetting.INSTANCES ? 3 : 5) * SECOND, exit);
     }
 
     private void replace(SimHost host, long nanos) {
@@ -215,6 +210,21 @@ final class Faults {
             }
             repairAfter(nanos, () -> simulation.add(Optional.of(host).filter(former -> !former.isUp())));
         }
+    }
+
+    /** Ends processes for good, at about the same time. */
+    void retire(List<SimHost> hosts, boolean isClean) {
+        retired.addAll(hosts);
+        long spread = Plan.any(random, 1, 100, 1_000) * MILLI;
+        for (SimHost host : hosts) {
+            if (isClean) {
+                cluster.after(random.nextLong(spread), () -> stop(host, 0));
+            } else {
+                end(host, random.nextBoolean());
+            }
+        }
+        cluster.runUntil(
+                Duration.ofSeconds(7), "the stops", () -> hosts.stream().noneMatch(SimHost::isUp));
     }
 
     private void pause(SimHost host, long nanos) {
@@ -288,6 +298,10 @@ final class Faults {
     private void restoreDatabase() {
         hasRestored = storages().findAny().isPresent();
         simulation.trace.reached("database restored", hasRestored);
+        cluster.database.ifPresent(each -> each.hasLostCommits |= each.head().isPresent());
+        hasLostEpoch |=
+                cluster.mayHaveDiverged() && !simulation.plan.reliesOnDatabase(); // majorities never ask the database
+
         hasLostEpoch |= cluster.database.filter(SimStorage::restoreBackup).isPresent();
         hasLostRecord |= cluster.witness
                 .filter(each -> each.record.stream()

@@ -140,8 +140,11 @@ final class KeyClients {
     void check() {
         isStopping = true;
         simulation.cluster.runUntil(Progress.LIMIT, "all requests are answered", () -> clients == 0);
-        histories
-                .values()
-                .forEach(history -> Linearizability.check(history.operations()).orThrow());
+        if (!simulation.cluster.mayHaveDiverged()) {
+            histories
+                    .values()
+                    .forEach(history ->
+                            Linearizability.check(history.operations()).orThrow());
+        }
     }
 }

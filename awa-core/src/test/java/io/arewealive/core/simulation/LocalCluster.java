@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.machine.NodeMachine;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.core.consensus.machine.context.Tuning;
+import io.arewealive.core.consensus.machine.membership.GracefulLeave;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
@@ -53,11 +54,13 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Runs several nodes on one thread with virtual time. The state machines and the log code are the real ones; the disks are in memory,
@@ -199,7 +202,12 @@ public final class LocalCluster {
                         ? Optional.empty()
                         : Optional.of(new BootstrapMembers(bootstrapMembers, host.promise)),
                 host.first,
-                database.map(SimDatabase::setup));
+                database.map(each -> each.setup(host)));
+    }
+
+    /** Returns whether the database has lost commits that running nodes may lack, too. That is an exception to all guarantees of safety. */
+    boolean mayHaveDiverged() {
+        return database.filter(each -> each.hasLostCommits).isPresent();
     }
 
     public SimHost host(int number) {
@@ -253,16 +261,24 @@ public final class LocalCluster {
                 false);
     }
 
-    /** Stops a node gracefully, as an operator does, and returns how long that took. */
-    public Duration stop(int number) {
-        long token =
-                request(number, t -> new Input.Leave(t, Duration.ofMillis(1_500).toNanos()));
-        Duration took = runUntil(
-                Duration.ofSeconds(4),
-                "the node has left",
-                () -> host(number).answers.containsKey(token));
-        kill(number);
-        return took;
+    /** Stops nodes gracefully and at the same time, as an operator does, and returns how long that took. */
+    public Duration stop(int... numbers) {
+        Map<Integer, Long> tokens = new TreeMap<>();
+        IntStream.of(numbers).forEach(number -> tokens.put(number, request(number, this::leave)));
+        return runUntil(Duration.ofSeconds(5), "the nodes have left", () -> {
+            tokens.forEach((number, token) -> {
+                if (host(number).isUp() && host(number).answers.containsKey(token)) {
+                    database.ifPresent(each -> each.deregister(host(number)));
+                    kill(number);
+                }
+            });
+            return IntStream.of(numbers).noneMatch(number -> host(number).isUp());
+        });
+    }
+
+    Input leave(long token) {
+        return new Input.Leave(
+                token, GracefulLeave.timeout(database.map(each -> each.quorum)).toNanos());
     }
 
     /** Does the same as {@code awa recover --force} on a node that is down. */

@@ -1,6 +1,7 @@
 package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.node.Lifetime;
 import java.util.ArrayList;
@@ -24,7 +25,8 @@ record Plan(
         int protocol,
         List<Work> work,
         List<Faults.Kind> faults,
-        int faultMillis) {
+        int faultMillis,
+        QuorumSetting quorum) {
     enum Discovery {
         FIRST,
         LIST,
@@ -65,7 +67,20 @@ record Plan(
                 random.nextInt(4) == 0 ? random.nextInt(oldest, Protocol.VERSION) : Protocol.VERSION,
                 work,
                 faults,
-                any(random, 300, 700, 1_500, 3_000));
+                any(random, 300, 700, 1_500, 3_000),
+                hasDatabase
+                        ? any(
+                                random,
+                                QuorumSetting.INSTANCES,
+                                QuorumSetting.MIXED,
+                                QuorumSetting.MIXED,
+                                QuorumSetting.DATABASE)
+                        : QuorumSetting.INSTANCES);
+    }
+
+    /** Returns whether all processes want the database in the quorum. */
+    boolean reliesOnDatabase() {
+        return quorum != QuorumSetting.INSTANCES && protocol >= Protocol.DATABASE_QUORUM;
     }
 
     @SafeVarargs

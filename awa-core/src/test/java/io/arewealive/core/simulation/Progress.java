@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.kv.KvValue;
@@ -68,6 +69,29 @@ final class Progress {
         startStopped();
         if (!recovers()) {
             recoverByForce();
+        } else if (simulation.plan.reliesOnDatabase() && !simulation.cluster.mayHaveDiverged()) {
+            new DatabaseDrills(simulation).run();
+        }
+    }
+
+    /** Requires that all running nodes work again after this event. */
+    void requireWork(String event) {
+        lastFaultNanos = simulation.cluster.nanos();
+        simulation.cluster.run(Duration.ofSeconds(1));
+        awaitWork(() -> false).ifPresent(stall -> fail("no progress after " + event + ": " + stall));
+    }
+
+    /** Follows the remedy for a node that has commits which the database and its leader have lost. */
+    private void replaceDiverged() {
+        List<SimHost> diverged = simulation.running().stream()
+                .filter(host -> host.outdated || host.raft().role() == RaftRole.HALTED)
+                .toList();
+        if (simulation.cluster.mayHaveDiverged() && !diverged.isEmpty()) {
+            simulation.trace.reached("node with lost commits replaced", true);
+            simulation.faults.retire(diverged, false);
+            diverged.forEach(host -> simulation.add(Optional.of(host)));
+            simulation.cluster.run(Duration.ofSeconds(1));
+            simulation.running().forEach(host -> write(simulation.process(host)));
         }
     }
 
@@ -146,6 +170,7 @@ final class Progress {
         long end = simulation.cluster.nanos() + limit.toNanos();
         do {
             simulation.cluster.run(Duration.ofMillis(simulation.random.nextInt(20, 300)));
+            replaceDiverged();
         } while (!condition.getAsBoolean() && simulation.cluster.nanos() < end);
         return condition.getAsBoolean();
     }
@@ -194,6 +219,7 @@ final class Progress {
                 .map(SimHost::raft)
                 .filter(raft -> raft.lastIndex() >= furthest.applied());
         return startsAgain
+                || (simulation.plan.reliesOnDatabase() && simulation.plan.lifetime() == Lifetime.EPHEMERAL)
                 || simulation.plan.discovery() == Plan.Discovery.RECOVERING
                 || Stream.concat(Stream.of(furthest), later)
                         .map(RaftView::membership)
@@ -202,6 +228,17 @@ final class Progress {
 
     private boolean hasQuorum(Membership membership) {
         Predicate<NodeId> isUp = id -> simulation.cluster.hosts.get(id).isUp();
+        if (membership.usesDatabase()) {
+            // A lost leader may have been the only one to know that the change of the voters had ended.
+            boolean isStored = simulation
+                    .cluster
+                    .database
+                    .flatMap(SimDatabase::head)
+                    .filter(head -> head.log().isOpen() == membership.isOpen())
+                    .isPresent();
+            return membership.hasQuorum(id ->
+                    id.equals(Membership.DATABASE) ? isStored && !simulation.cluster.mayHaveDiverged() : isUp.test(id));
+        }
         Predicate<Set<NodeId>> hasMajority =
                 voters -> voters.stream().filter(isUp).count() > voters.size() / 2;
         if (membership.isJoint()) {

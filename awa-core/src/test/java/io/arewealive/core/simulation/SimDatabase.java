@@ -1,22 +1,33 @@
 package io.arewealive.core.simulation;
 
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
-import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.discovery.LogAnswer;
+import io.arewealive.core.consensus.discovery.LogCodec;
+import io.arewealive.core.consensus.discovery.LogRequest;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.machine.context.DiscoverySetup;
 import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.LogBlock;
+import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.LogWrite;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.node.Lifetime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A simulated discovery table. */
@@ -30,8 +41,20 @@ public final class SimDatabase extends SimStorage {
 
     public int requests;
 
+    /** The value of {@code awa.discovery.quorum} for nodes that start from now on. */
+    public QuorumSetting quorum = QuorumSetting.INSTANCES;
+
+    public final NavigableMap<LogBlock.Key, String> blocks =
+            new TreeMap<>(Comparator.comparingLong(LogBlock.Key::number).thenComparingLong(LogBlock.Key::revision));
+    boolean hasLostCommits;
+
+    private record Backup(Map<String, DiscoveryRow> rows, Map<LogBlock.Key, String> blocks) {}
+
+    /** A restore closes all connections, and so ends the requests in progress. */
+    private int restores;
+
     private final LocalCluster cluster;
-    private final List<Map<String, DiscoveryRow>> backups = new ArrayList<>();
+    private final List<Backup> backups = new ArrayList<>();
 
     public SimDatabase(LocalCluster cluster, long seed) {
         super(seed);
@@ -39,13 +62,27 @@ public final class SimDatabase extends SimStorage {
         cluster.database = Optional.of(this);
     }
 
-    DiscoverySetup setup() {
-        return new DiscoverySetup(recover, settings -> TIMEOUT);
+    DiscoverySetup setup(SimHost host) {
+        return new DiscoverySetup(
+                host.protocol < Protocol.DATABASE_QUORUM ? QuorumSetting.INSTANCES : quorum,
+                recover,
+                settings -> TIMEOUT);
     }
 
     /** Starts ephemeral nodes with empty disks. */
     public void start(int... numbers) {
         IntStream.of(numbers).forEach(number -> cluster.join(LocalCluster.node(number, Lifetime.EPHEMERAL), false));
+    }
+
+    /** Starts a node in another environment, whose database is a copy of this one. */
+    public SimHost startOnCopy(int number) {
+        var copy = new SimDatabase(cluster, random.nextLong());
+        cluster.database = Optional.of(this);
+        copy.rows.putAll(rows);
+        copy.blocks.putAll(blocks);
+        start(number);
+        cluster.host(number).databaseCopy = Optional.of(copy);
+        return cluster.host(number);
     }
 
     public void disconnect(int... numbers) {
@@ -59,12 +96,61 @@ public final class SimDatabase extends SimStorage {
         call(cluster, host, !query.changes().isEmpty(), () -> execute(query.changes()), failure, input);
     }
 
+    void request(SimHost host, Effect.QueryLog query) {
+        requests++;
+        int connection = restores;
+        LogAnswer failure = new LogAnswer.Failed("connection refused");
+        call(
+                cluster,
+                host,
+                !(query.request() instanceof LogRequest.Read),
+                () -> connection == restores ? execute(query.request()) : failure,
+                failure,
+                answer -> new Input.LogAnswered(query.number(), answer));
+    }
+
+    void deregister(SimHost host) {
+        if (host.self.lifetime() == Lifetime.EPHEMERAL && !cutOff.contains(host.id)) {
+            rows.remove(InstanceEntry.keyOf(host.id));
+        }
+    }
+
+    public Optional<LogHead> head() {
+        return Optional.ofNullable(rows.get(LogCodec.HEAD)).map(LogCodec::headOf);
+    }
+
     @Override
     boolean restoreBackup() {
         Epoch before = epoch();
-        rows.clear();
-        rows.putAll(backups.get(random.nextInt(backups.size())));
+        goBack(1 + random.nextInt(random.nextBoolean() ? backups.size() : Math.min(10, backups.size())));
         return !epoch().equals(before);
+    }
+
+    /** Restores the content that the table had this many requests ago. */
+    public void goBack(int count) {
+        Backup backup = backups.get(backups.size() - count);
+        restores++;
+        rows.clear();
+        rows.putAll(backup.rows());
+        blocks.clear();
+        blocks.putAll(backup.blocks());
+    }
+
+    private LogAnswer execute(LogRequest request) {
+        if (request instanceof LogRequest.Read read) {
+            return new LogAnswer.Blocks(blocks.headMap(read.last(), true).descendingMap().entrySet().stream()
+                    .limit(5)
+                    .collect(Collectors.toMap(Map.Entry::getKey, block -> LogCodec.blockOf(block.getValue()))));
+        }
+        if (request instanceof LogRequest.Discard discard) {
+            blocks.keySet().removeIf(key -> key.number() < discard.firstNeeded());
+            return new LogAnswer.Done(true);
+        }
+        LogWrite write = ((LogRequest.Write) request).write();
+        write.blocks().forEach((key, block) -> blocks.putIfAbsent(key, LogCodec.textOf(block)));
+        DiscoveryRow head = LogCodec.rowOf(write.head());
+        execute(List.of(RowChange.put(write.expectedRevision(), head)));
+        return new LogAnswer.Done(head.equals(rows.get(LogCodec.HEAD)));
     }
 
     private DiscoveryAnswer execute(List<RowChange> changes) {
@@ -78,14 +164,12 @@ public final class SimDatabase extends SimStorage {
                     rows.compute(change.key(), (key, before) -> change.next().orElse(null)));
         }
         if (rows.containsKey(ClusterEntry.KEY)) {
-            backups.add(Map.copyOf(rows));
+            backups.add(new Backup(Map.copyOf(rows), new TreeMap<>(blocks)));
         }
         return new DiscoveryAnswer.Listed(applies, List.copyOf(rows.values()));
     }
 
     private Epoch epoch() {
-        var view = new DiscoveryView();
-        view.read(List.copyOf(rows.values()), TIMEOUT, 0);
-        return view.cluster().orElseThrow().epoch();
+        return ClusterEntry.in(List.copyOf(rows.values())).orElseThrow().epoch();
     }
 }

@@ -102,6 +102,10 @@ public final class SimHost {
     public boolean isOff;
 
     boolean runsPackages;
+
+    /** The database of a node in another environment. */
+    Optional<SimDatabase> databaseCopy = Optional.empty();
+
     long diskBusyUntil;
 
     /** When each request was answered. */

@@ -1,6 +1,6 @@
 package io.arewealive.core.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.Protocol;
@@ -43,6 +43,7 @@ final class SimRuntime {
                 || effect instanceof Effect.SendSnapshotChunk
                 || effect instanceof Effect.TrimLog
                 || effect instanceof Effect.NewEpoch
+                || effect instanceof Effect.EncodeSnapshot
                 || effect instanceof Effect.FormCluster;
         if (cluster.syncNanos == 0 || !needsDisk) {
             executeNow(host, effect);
@@ -160,9 +161,15 @@ final class SimRuntime {
         } else if (effect instanceof Effect.QueryTieBreaker query) {
             cluster.witness.orElseThrow().request(cluster, host, query);
         } else if (effect instanceof Effect.QueryDiscovery query) {
-            cluster.database.orElseThrow().request(host, query);
+            host.databaseCopy.orElseGet(cluster.database::orElseThrow).request(host, query);
         } else if (effect instanceof Effect.FormCluster form) {
-            formCluster(host, form.cluster());
+            formCluster(host, form);
+        } else if (effect instanceof Effect.QueryLog query) {
+            host.databaseCopy.orElseGet(cluster.database::orElseThrow).request(host, query);
+        } else if (effect instanceof Effect.EncodeSnapshot encode) {
+            cluster.post(
+                    host.id,
+                    new Input.SnapshotEncoded(encode.meta(), encode.data().get()));
         } else if (effect instanceof Effect.JoinedCluster joined) {
             host.clusterId = Optional.of(joined.clusterId());
         } else if (effect instanceof Effect.MarkOutdated) {
@@ -229,7 +236,9 @@ final class SimRuntime {
         try {
             Bytes data = save.data().get();
             List<?> position = List.of(host.clusterId, host.epoch, save.meta());
-            assertEquals(states.computeIfAbsent(position, first -> data), data, "different states at one index");
+            assertTrue(
+                    states.computeIfAbsent(position, first -> data).equals(data) || cluster.mayHaveDiverged(),
+                    "different states at one index");
             host.log.orElseThrow().saveSnapshot(save.meta(), data);
             cluster.post(host.id, new Input.SnapshotSaved(save.meta()));
         } catch (LogStalledException e) {
@@ -237,20 +246,23 @@ final class SimRuntime {
         }
     }
 
-    private void formCluster(SimHost host, ClusterEntry formed) {
+    private void formCluster(SimHost host, Effect.FormCluster form) {
+        ClusterEntry formed = form.cluster();
         if (host.disk instanceof SimDisk) {
             Faults.repairDisk(host); // the real node would have to be restarted
         }
         host.log.ifPresent(LocalCluster::close);
         var initial = OfflineLogSurvey.of(
-                        formed.clusterId(), LocalCluster.open(host).recovered())
+                        formed.clusterId(),
+                        form.storedLog().orElse(LocalCluster.open(host).recovered()))
                 .form(
                         host.id,
                         formed,
                         Map.of(),
                         LastRecovery.write(
                                 Instant.ofEpochMilli(cluster.now(host).wallMillis())),
-                        cluster.now(host).wallMillis());
+                        cluster.now(host).wallMillis())
+                .with(form.rule());
         host.setAside.add(host.disk);
         host.disk = cluster.disks.get();
         LocalCluster.open(host)

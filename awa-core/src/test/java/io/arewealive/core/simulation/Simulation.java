@@ -54,12 +54,16 @@ final class Simulation {
         if (plan.discovery() == Plan.Discovery.LIST) {
             cluster.bootstrapMembers = List.of("n1", "n2", "n3").subList(0, Math.min(3, plan.size()));
         } else if (plan.discovery() != Plan.Discovery.FIRST) {
-            new SimDatabase(cluster, random.nextLong()).recover = plan.discovery() == Plan.Discovery.RECOVERING;
+            var database = new SimDatabase(cluster, random.nextLong());
+            database.quorum = plan.quorum();
+            database.recover = plan.discovery() == Plan.Discovery.RECOVERING;
         }
         cluster.afterStep = (host, effects) -> {
             trace.step(host, effects);
-            safety.step(host, effects);
-            effects.forEach(process(host)::executed);
+            if (host.databaseCopy.isEmpty()) {
+                safety.step(host, effects);
+                effects.forEach(process(host)::executed);
+            }
         };
     }
 
@@ -129,7 +133,9 @@ final class Simulation {
     }
 
     List<SimHost> running() {
-        return cluster.hosts.values().stream().filter(SimHost::isUp).toList();
+        return cluster.hosts.values().stream()
+                .filter(host -> host.isUp() && host.databaseCopy.isEmpty())
+                .toList();
     }
 
     <T> T any(List<T> values) {

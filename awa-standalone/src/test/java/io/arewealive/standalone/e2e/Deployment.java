@@ -30,6 +30,9 @@ final class Deployment implements AutoCloseable {
 
     final Postgres database;
 
+    /** The release of instances that start from now on, if it is not this one. */
+    Optional<EarlierRelease> release = Optional.empty();
+
     private final Namespaces network = new Namespaces(INFRASTRUCTURE + HOSTS);
     private final Path home;
     private final Process nameServer;
@@ -92,6 +95,8 @@ final class Deployment implements AutoCloseable {
                 "mount --bind \"$0\" /etc/resolv.conf && exec \"$@\"",
                 home.resolve("resolv.conf").toString()));
         whole.addAll(command);
+        int classPath = whole.indexOf("-cp") + 1;
+        release.ifPresent(earlier -> whole.set(classPath, earlier.classPath() + ":" + whole.get(classPath)));
         return Namespaces.command(hostOf(instance), whole);
     }
 

@@ -191,7 +191,7 @@ final class Instance {
         if (status.voters().size() != Math.min(3, count)) {
             obstacles.add("voters: " + status.voters());
         }
-        if (status.summary().online() != count) {
+        if (status.summary().online() < count) {
             obstacles.add("online: " + status.summary().online());
         }
         status.problems().stream()

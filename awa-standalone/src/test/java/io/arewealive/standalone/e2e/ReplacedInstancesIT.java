@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Instances that come and go, as in Kubernetes. There are never two leaders, fencing tokens never decrease, and no job runs twice. */
 @Tag("netns")
 class ReplacedInstancesIT {
+    private static final String MAJORITY = "awa.discovery.quorum=instances";
     private static final int RUNS_IN_TWENTY_SECONDS = 10;
     private static final int RUNS_PER_REPLACEMENT = Integer.getInteger("test.runs", 6);
 
@@ -79,8 +80,7 @@ class ReplacedInstancesIT {
         Acts acts = verify(service);
         System.out.println("longest time without a leader: " + acts.longestVacancy());
         assertTrue(acts.longestVacancy().compareTo(Duration.ofSeconds(2)) <= 0, acts.longestVacancy()::toString);
-        assertTrue(acts.counted().size() > 100);
-        assertEquals(acts.counted().size(), Set.copyOf(acts.counted()).size(), "an acknowledged write was lost");
+        assertNoWriteLost(acts);
     }
 
     @ParameterizedTest
@@ -97,7 +97,7 @@ class ReplacedInstancesIT {
 
     @Test
     void workContinuesWhileTheDatabaseIsDown() throws IOException {
-        Service service = deployment.deploy(Deployment.Discovery.DATABASE);
+        Service service = deployment.deploy(Deployment.Discovery.DATABASE, MAJORITY);
 
         deployment.database.stop();
         service.awaitRuns(RUNS_IN_TWENTY_SECONDS);
@@ -111,7 +111,7 @@ class ReplacedInstancesIT {
 
     @Test
     void lastInstanceWaitsUnlessRecoveryIsEnabled() throws IOException {
-        Service service = deployment.deploy(Deployment.Discovery.DATABASE);
+        Service service = deployment.deploy(Deployment.Discovery.DATABASE, MAJORITY);
 
         service.numbers().subList(0, 2).forEach(service::kill9);
         deployment.add(2);
@@ -122,7 +122,7 @@ class ReplacedInstancesIT {
 
     @Test
     void lastInstanceRecoversWithNewOnes() throws IOException {
-        Service service = deployment.deploy(Deployment.Discovery.DATABASE, "awa.discovery.recover=true");
+        Service service = deployment.deploy(Deployment.Discovery.DATABASE, MAJORITY, "awa.discovery.recover=true");
         service.awaitLeader();
 
         service.numbers().subList(0, 2).forEach(service::kill9);
@@ -134,7 +134,7 @@ class ReplacedInstancesIT {
 
     @Test
     void isolatedMajorityStopsBeforeTheLastInstanceRecovers() throws IOException {
-        Service service = deployment.deploy(Deployment.Discovery.DATABASE, "awa.discovery.recover=true");
+        Service service = deployment.deploy(Deployment.Discovery.DATABASE, MAJORITY, "awa.discovery.recover=true");
         service.awaitRuns(1);
         int leader = service.awaitLeader();
 
@@ -144,6 +144,64 @@ class ReplacedInstancesIT {
         service.awaitRuns(2);
         deployment.heal();
         verify(service);
+    }
+
+    @Test
+    void databaseCarriesWorkAndDataThroughLossesAndStops() throws IOException {
+        Service service = deployment.deploy(Deployment.Discovery.DATABASE);
+
+        deployment.database.stop();
+        service.awaitRuns(3);
+        deployment.database.startServer();
+        service.numbers().subList(0, 2).forEach(service::kill9);
+        service.awaitRuns(3);
+
+        int last = service.numbers().get(0);
+        deployment.isolate(last, last);
+        deployment.add(2);
+        await().atMost(Box.LONGEST).until(() -> service.awaitLeader() != last);
+        deployment.heal();
+        verify(service);
+
+        service.numbers().forEach(number -> service.signal(number, "TERM"));
+        await().atMost(Box.LONGEST).until(() -> service.numbers().isEmpty());
+        deployment.add(3);
+
+        assertNoWriteLost(verify(service));
+        assertEquals(0, logLines(service, "again as epoch"));
+    }
+
+    @Test
+    void rollingUpdateLeadsFromAnEarlierReleaseAndBack() throws Exception {
+        var earlier = Optional.of(EarlierRelease.build("bd1f8b54", home.resolve("release")));
+        deployment.release = earlier;
+        Service service = deployment.deploy(Deployment.Discovery.DATABASE);
+
+        deployment.release = Optional.empty();
+        replaceInTurn(service);
+        Duration vacancy = verify(service).longestVacancy();
+        assertTrue(vacancy.compareTo(Duration.ofSeconds(2)) <= 0, vacancy::toString);
+        service.numbers().subList(0, 2).forEach(service::kill9);
+        deployment.add(2);
+        verify(service);
+
+        deployment.release = earlier;
+        replaceInTurn(service);
+        assertNoWriteLost(verify(service));
+    }
+
+    private void replaceInTurn(Service service) throws IOException {
+        for (int old : service.numbers()) {
+            service.stop(old);
+            deployment.add(1);
+            service.awaitRedundancy();
+            service.awaitRuns(1);
+        }
+    }
+
+    private static void assertNoWriteLost(Acts acts) {
+        assertTrue(acts.counted().size() > 100);
+        assertEquals(acts.counted().size(), Set.copyOf(acts.counted()).size(), "an acknowledged write was lost");
     }
 
     private static Acts verify(Service service) {

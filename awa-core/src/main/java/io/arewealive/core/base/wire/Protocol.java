@@ -43,8 +43,11 @@ public final class Protocol {
     /** From this version on, a node that is away and has never reported its version does not count as an old one in the replicated state. */
     public static final int UNKNOWN_VERSIONS = 11;
 
+    /** From this version on, the database can be a member of the quorum. */
+    public static final int DATABASE_QUORUM = 12;
+
     /** The version of this software. */
-    public static final int VERSION = 11;
+    public static final int VERSION = 12;
 
     private Protocol() {}
 }

@@ -23,12 +23,12 @@ public record ClusterEntry(UUID clusterId, Epoch epoch, long tokenFloor, Optiona
 
     /** Returns the entry among these rows. */
     public static Optional<ClusterEntry> in(List<DiscoveryRow> rows) {
-        return rowIn(rows).map(ClusterEntry::of);
+        return DiscoveryRow.find(rows, KEY).map(ClusterEntry::of);
     }
 
     /** Returns the change that sets the time of the stop in these rows; empty if they already have it. */
     public static Optional<RowChange> changeStop(List<DiscoveryRow> rows, OptionalLong millis) {
-        return rowIn(rows)
+        return DiscoveryRow.find(rows, KEY)
                 .filter(row -> !of(row).stoppedMillis.equals(millis))
                 .map(row -> RowChange.put(
                         row.revision(),
@@ -36,10 +36,6 @@ public record ClusterEntry(UUID clusterId, Epoch epoch, long tokenFloor, Optiona
                                 KEY,
                                 row.revision() + 1,
                                 of(row).withStop(millis).content())));
-    }
-
-    private static Optional<DiscoveryRow> rowIn(List<DiscoveryRow> rows) {
-        return rows.stream().filter(row -> row.key().equals(KEY)).findFirst();
     }
 
     /** Returns a copy with another time of the stop. */

@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.discovery;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,7 +16,15 @@ import java.util.stream.Stream;
  * @param content one line of ASCII text
  */
 public record DiscoveryRow(String key, long revision, String content) {
+    /** The key of the row with the keys of the cluster. */
+    public static final String KEYS = "keys";
+
     private static final String FORMAT = "1";
+
+    /** Returns the row with this key. */
+    public static Optional<DiscoveryRow> find(List<DiscoveryRow> rows, String key) {
+        return rows.stream().filter(row -> row.key().equals(key)).findFirst();
+    }
 
     /** Encodes values without spaces as the content of a row. */
     public static String contentOf(Object... values) {

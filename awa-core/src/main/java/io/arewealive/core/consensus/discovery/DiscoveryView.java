@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.discovery;
 
 import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,10 @@ public final class DiscoveryView {
     private long continuousSinceNanos;
     private long readNanos;
     private long activeNanos;
+    private Optional<LogHead> storedHead = Optional.empty();
+    private long headSinceNanos;
+    private Optional<DiscoveryRow> keys = Optional.empty();
+    private boolean hasKeys;
 
     private record Observed(InstanceEntry entry, DiscoveryRow row, long sinceNanos) {}
 
@@ -37,8 +42,8 @@ public final class DiscoveryView {
      */
     public void read(List<DiscoveryRow> rows, Duration ownTimeout, long nowNanos) {
         isContinuous &= nowNanos - readNanos < ownTimeout.toNanos() / 2;
-        Optional<DiscoveryRow> clusterRow =
-                rows.stream().filter(row -> row.key().equals(ClusterEntry.KEY)).findFirst();
+        Optional<DiscoveryRow> clusterRow = DiscoveryRow.find(rows, ClusterEntry.KEY);
+        Optional<LogHead> head = DiscoveryRow.find(rows, LogCodec.HEAD).map(LogCodec::headOf);
         Optional<ClusterEntry> current = clusterRow.map(ClusterEntry::of);
         Map<NodeId, Observed> found = new TreeMap<>();
         rows.stream()
@@ -48,6 +53,13 @@ public final class DiscoveryView {
         if (!isContinuous || !current.equals(cluster)) {
             clusterActive(nowNanos);
         }
+        if (!isContinuous || !head.equals(storedHead)) {
+            headSinceNanos = nowNanos;
+            clusterActive(nowNanos);
+        }
+        storedHead = head;
+        keys = keys.or(() -> DiscoveryRow.find(rows, DiscoveryRow.KEYS));
+        hasKeys = DiscoveryRow.find(rows, DiscoveryRow.KEYS).isPresent();
         continuousSinceNanos = isContinuous ? continuousSinceNanos : nowNanos;
         instances = found;
         cluster = current;
@@ -93,6 +105,46 @@ public final class DiscoveryView {
         return cluster;
     }
 
+    /** Returns the head of the log of the registered cluster. */
+    public Optional<LogHead> head() {
+        return cluster.map(this::headOf);
+    }
+
+    /** Returns a blank head if the stored one belongs to another epoch, as after an earlier version has formed the cluster again. */
+    public LogHead headOf(ClusterEntry entry) {
+        return storedHead
+                .filter(head -> head.clusterId().equals(entry.clusterId())
+                        && head.epoch().equals(entry.epoch()))
+                .orElseGet(() -> LogHead.blank(
+                        storedHead.map(LogHead::revision).orElse(RowChange.ABSENT),
+                        entry.clusterId(),
+                        entry.epoch(),
+                        storedHead.map(LogHead::lastBlock).orElse(0L)));
+    }
+
+    /** Returns whether the database has a log of the registered cluster, possibly of an earlier epoch. */
+    public boolean hasLog() {
+        return head().filter(head -> head.log().hasContent()).isPresent();
+    }
+
+    /** Returns since when the head has been unchanged. */
+    public long headSinceNanos() {
+        return headSinceNanos;
+    }
+
+    /** Returns the row with the keys of the cluster if it has disappeared. */
+    public Optional<DiscoveryRow> lostKeys() {
+        return hasKeys ? Optional.empty() : keys;
+    }
+
+    /** Returns the nodes that have reported a quorum after this time. */
+    public Stream<InstanceEntry> workingSince(long nanos) {
+        return instances.values().stream()
+                .filter(observed -> observed.sinceNanos() - nanos > 0 && observed.sinceNanos() != continuousSinceNanos)
+                .map(Observed::entry)
+                .filter(InstanceEntry::quorum);
+    }
+
     public long clusterRevision() {
         return clusterRevision;
     }
@@ -111,11 +163,12 @@ public final class DiscoveryView {
     }
 
     /** Returns the longest timeout of any node. */
-    Duration timeout() {
+    public Duration timeout() {
         return timeout;
     }
 
-    boolean isRenewed(NodeId node) {
+    /** Returns whether a node has rewritten its entry within the timeout. */
+    public boolean isRenewed(NodeId node) {
         Observed observed = instances.get(node);
         return observed != null && isRecent(observed.sinceNanos());
     }

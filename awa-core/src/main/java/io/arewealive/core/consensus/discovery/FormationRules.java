@@ -24,8 +24,9 @@ public record FormationRules(boolean recover, boolean hasJoinAddresses) {
      * Returns why this node must wait; empty if it may form the cluster.
      *
      * @param voters the voters according to the log of this node
+     * @param usesDatabase whether the database is in the quorum. The claim then ends the former epoch there, and needs no consent
      */
-    public Optional<Obstacle> obstacle(DiscoveryView view, InstanceEntry own, Membership voters) {
+    public Optional<Obstacle> obstacle(DiscoveryView view, InstanceEntry own, Membership voters, boolean usesDatabase) {
         List<InstanceEntry> others = view.instances()
                 .filter(entry -> entry.hasData() && !entry.node().equals(own.node()))
                 .toList();
@@ -33,7 +34,7 @@ public record FormationRules(boolean recover, boolean hasJoinAddresses) {
                 others.stream().filter(entry -> view.isRenewed(entry.node())).toList();
         String timeout = Units.format(view.timeout());
         String unreachable = addresses(running.stream().filter(entry -> !view.isHeard(entry.node())));
-        if (!unreachable.isEmpty()) {
+        if (!unreachable.isEmpty() && (!usesDatabase || view.wasClusterActive())) {
             return waitBecause(
                     "the instances at " + unreachable + " are registered in the database, but do not answer",
                     "if they have stopped, wait " + timeout
@@ -50,7 +51,8 @@ public record FormationRules(boolean recover, boolean hasJoinAddresses) {
                     "start the nodes of that cluster; to form a new one, remove awa.join");
         }
         boolean mayExist = view.cluster().isPresent() || hasJoinAddresses || !others.isEmpty();
-        if ((mayExist && view.wasClusterActive()) || (isCurrent(view, own) && hasRunningQuorum(view, voters))) {
+        if ((mayExist && view.wasClusterActive())
+                || (!usesDatabase && isCurrent(view, own) && hasRunningQuorum(view, voters))) {
             return waitBecause("the cluster may still have a quorum", "wait " + timeout + " (awa.discovery.timeout)");
         }
         String permanent = addresses(others.stream()
@@ -59,7 +61,9 @@ public record FormationRules(boolean recover, boolean hasJoinAddresses) {
             return needsConsent(
                     "the permanent nodes at " + permanent + " have the data of the cluster, and are not running");
         }
-        if (!recover && (isMember(view, own) || running.stream().anyMatch(entry -> isMember(view, entry)))) {
+        if (!recover
+                && !usesDatabase
+                && (isMember(view, own) || running.stream().anyMatch(entry -> isMember(view, entry)))) {
             return needsConsent("the quorum is lost: too many instances have stopped at the same time");
         }
         String ahead =

@@ -405,9 +405,9 @@ public final class KvState implements KvView {
      */
     public record Term(long lease, long millis, long renewals) {}
 
-    /** Makes all fencing tokens of a new cluster greater than the given one. */
+    /** Makes all further fencing tokens greater than the given one. */
     public void startTokensAfter(long token) {
-        updateLeaseCount(token);
+        updateLeaseCount(Math.max(totals.lastLease(), token));
     }
 
     /**

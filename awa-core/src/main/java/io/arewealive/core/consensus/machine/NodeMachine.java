@@ -35,6 +35,7 @@ import io.arewealive.core.consensus.machine.status.StatusProblems;
 import io.arewealive.core.consensus.machine.tree.PullTree;
 import io.arewealive.core.consensus.machine.tree.TreeRouting;
 import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftMachine;
 import io.arewealive.core.consensus.raft.RaftView;
@@ -153,8 +154,9 @@ public final class NodeMachine {
                         ownRowUpdates,
                         databaseUpdates,
                         routing));
-        this.discovery =
-                setup.arrival().discovery().map(given -> new DatabaseDiscovery(context, given, replication, random));
+        this.discovery = setup.arrival()
+                .discovery()
+                .map(given -> new DatabaseDiscovery(context, given, replication, this::takeOver, random));
         this.problems = new StatusProblems(
                 context,
                 quorum,
@@ -171,7 +173,7 @@ public final class NodeMachine {
         // Commands end with their epoch before renewals are submitted again.
         parts.addAll(List.of(replication, submissions, linearReads, keepAlives, leaseExpiry, duties, staleVoters));
         parts.addAll(List.of(twoNodeQuorum, presence, largeCluster, statusPolling, search, gracefulLeave));
-        parts.addAll(List.of(alertTimers, databaseUpdates, publisher));
+        parts.addAll(List.of(alertTimers, databaseUpdates, publisher, replication.logRequests()));
         discovery.ifPresent(parts::add);
 
         context.changes().tableChanged();
@@ -205,10 +207,11 @@ public final class NodeMachine {
     public List<Effect> step(List<Input> inputs, Now now, long lateNanos) {
         context.clock().advanceTo(now);
         applySettings();
-        discovery.ifPresent(DatabaseDiscovery::updatePermission);
+        discovery.ifPresent(DatabaseDiscovery::beginStep);
         inputs.forEach(this::handle);
         context.clock().stepDelayed(lateNanos);
         replication.checkDisk();
+        replication.logRequests().tick();
         context.liveness().tick(now, lateNanos).forEach(presence::stateChanged);
         context.outbox().toRaft(new RaftInput.Tick());
         stepRaft();
@@ -348,6 +351,10 @@ public final class NodeMachine {
             clusterFormed(formed);
         } else if (input instanceof Input.DiscoveryAnswered answered) {
             discovery.ifPresent(each -> each.answered(answered.request(), answered.answer()));
+        } else if (input instanceof Input.LogAnswered answered) {
+            replication.logRequests().answered(answered.number(), answered.answer());
+        } else if (input instanceof Input.SnapshotEncoded encoded) {
+            context.outbox().toRaft(new RaftInput.SnapshotEncoded(encoded.meta(), encoded.data()));
         } else if (input instanceof Input.NodeIdChanged renamed) {
             renamed(renamed.id());
         } else if (input instanceof Input.DuplicateNode twin) {
@@ -412,7 +419,7 @@ public final class NodeMachine {
         boolean sameCluster = context.member().inCluster()
                 && in.clusterId().equals(context.state().clusterId());
         if (context.member().isExcluded()
-                || discovery.filter(DatabaseDiscovery::isForming).isPresent()
+                || discovery.filter(each -> each.rejects(in.from(), message)).isPresent()
                 || (context.member().inCluster() && admission.rejects(in.from()))) {
             return;
         }
@@ -450,6 +457,17 @@ public final class NodeMachine {
         search.receivedFromMember(in.from(), message).ifPresent(this::joined);
         if (context.member().inCluster() && epochs.isLater(in)) {
             beginEpoch(in.message().epoch());
+        }
+    }
+
+    /** Enters the cluster without an admission, because only the database has its log. */
+    private void takeOver(LogHead head) {
+        if (!context.member().inCluster()) {
+            context.member().admitted();
+            joined(head.clusterId());
+        }
+        if (head.epoch().isAfter(context.epoch())) {
+            beginEpoch(head.epoch());
         }
     }
 

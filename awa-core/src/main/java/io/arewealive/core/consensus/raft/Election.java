@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.raft;
 
 import io.arewealive.node.NodeId;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,6 +40,12 @@ final class Election {
     /** Whether this node does not campaign for now. */
     private boolean suspended;
 
+    private List<NodeId> reachable = List.of();
+    private long firstRoundStart;
+
+    /** Whether the current campaign also asks for the vote of the database. */
+    private boolean asksDatabase;
+
     Election(Replica replica) {
         this.replica = replica;
         deadline = firstDeadline(replica);
@@ -66,6 +73,10 @@ final class Election {
     /** Returns whether several rounds have failed to find or elect a leader. */
     boolean isStuck() {
         return rounds > 2;
+    }
+
+    void reachable(List<NodeId> nodes) {
+        reachable = nodes;
     }
 
     /** This node has become the leader. */
@@ -115,7 +126,8 @@ final class Election {
      * term.
      */
     private boolean isWriting() {
-        return replica.role == RaftRole.CANDIDATE && !replica.journal.isHardStateDurable();
+        return replica.role == RaftRole.CANDIDATE
+                && (!replica.journal.isHardStateDurable() || replica.database.isWriting());
     }
 
     /** Starts the next round as soon as possible. */
@@ -138,6 +150,9 @@ final class Election {
         if (replica.role == RaftRole.CANDIDATE && replica.journal.isHardStateDurable()) {
             if (granted.add(replica.self)) {
                 deadline += replica.now - roundStart; // the vote requests are sent only now
+            }
+            if (asksDatabase) {
+                replica.database.requestVote();
             }
             return hasMajority();
         }
@@ -199,7 +214,30 @@ final class Election {
     }
 
     private boolean hasMajority() {
-        return Majority.of(replica.deciders(), granted::contains);
+        return Majority.of(
+                replica.deciders(),
+                voter -> voter.equals(Membership.DATABASE) ? hasDatabase() : granted.contains(voter));
+    }
+
+    private boolean hasDatabase() {
+        return replica.role == RaftRole.CANDIDATE ? replica.database.hasVoted() : wouldDatabaseVote();
+    }
+
+    /** Half of the voters need not wait until the database shows that their leader is gone. */
+    private boolean wouldDatabaseVote() {
+        Set<NodeId> voters = replica.membership().voters();
+        boolean isAgreed = 2 * voters.stream().filter(granted::contains).count() >= voters.size();
+        return granted.contains(replica.self)
+                && (replica.database.isVacant() || (isAgreed && replica.database.maySucceed()))
+                && replica.membership().allVoters().filter(this::mayKnowMore).allMatch(granted::contains);
+    }
+
+    /** The database may have lost commits unnoticed. A voter with a longer log therefore goes first, unless it fails to become the leader. */
+    private boolean mayKnowMore(NodeId voter) {
+        boolean mayAnswer =
+                !replica.suspects.contains(voter) && (reachable.contains(voter) || replica.database.isBehind());
+        return replica.database.hasForgotten()
+                || (mayAnswer && replica.now - firstRoundStart < replica.timingNanos.electionMax());
     }
 
     private void startPreVote() {
@@ -211,6 +249,7 @@ final class Election {
     }
 
     private void campaign(boolean transfer) {
+        asksDatabase = replica.membership().usesDatabase() && (transfer || wouldDatabaseVote());
         startRound(RaftRole.CANDIDATE);
         replica.campaign();
         sendToOthers(new RaftMessage.Vote(replica.term(), replica.log.lastIndex(), replica.log.lastTerm(), transfer));
@@ -220,6 +259,7 @@ final class Election {
         replica.role = role;
         granted.clear();
         accelerated = false;
+        firstRoundStart = rounds == 0 ? replica.now : firstRoundStart;
         rounds++;
         roundStart = replica.now;
         deadline = replica.now + timeoutNanos();

@@ -156,8 +156,11 @@ final class EntryLog {
     /**
      * Removes entries that a durable snapshot of this node contains. The last {@code keep} entries before the snapshot remain for nodes that lag
      * slightly, up to {@link #MAX_RETAINED_BYTES}.
+     *
+     * @param neededAfter later entries remain for the database, but not beyond a second snapshot
      */
-    void compact(SnapshotMeta meta, long keep) {
+    void compact(SnapshotMeta meta, long keep, long neededAfter) {
+        long limit = neededAfter >= snapshot.index() ? neededAfter : Long.MAX_VALUE;
         snapshot = meta;
         long upTo = Math.max(baseIndex, meta.index() - keep);
         long bytes = 0;
@@ -167,6 +170,7 @@ final class EntryLog {
                 upTo = index;
             }
         }
+        upTo = Math.min(upTo, limit);
         long term = termAt(upTo);
         entries.subList(0, Math.toIntExact(upTo - baseIndex)).clear();
         baseIndex = upTo;

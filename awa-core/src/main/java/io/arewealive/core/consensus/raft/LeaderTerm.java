@@ -22,20 +22,27 @@ final class LeaderTerm {
     /** Transfers attempted before a leader that is being removed completes the change of voters itself. */
     private static final int MAX_TRANSFERS = 3;
 
+    /** After this many heartbeats without a reply, the database stands in for a voter. */
+    private static final int SILENT_HEARTBEATS = 3;
+
     private final Replica replica;
     private final Map<NodeId, FollowerProgress> followers = new LinkedHashMap<>();
     private final Map<NodeId, FollowerProgress> departing = new LinkedHashMap<>();
     private final ObserverProgress observers = new ObserverProgress();
     private final ReadIndexRounds reads;
+    private final DatabaseFollower database;
+
     private final LeadershipTransfer transfer = new LeadershipTransfer();
     private final long termStart;
     private long round = 1;
+    private long readRound;
     private long nextHeartbeat;
     private int transferAttempts;
 
     LeaderTerm(Replica replica) {
         this.replica = replica;
         reads = new ReadIndexRounds(replica.out);
+        database = new DatabaseFollower(replica);
         syncFollowers();
         termStart =
                 replica.log.append(replica.term(), Entry.Kind.NOOP, Bytes.EMPTY).index();
@@ -43,7 +50,28 @@ final class LeaderTerm {
     }
 
     long deadline() {
-        return Math.min(nextHeartbeat, transfer.deadline());
+        return Math.min(nextHeartbeat, Math.min(transfer.deadline(), database.deadline()));
+    }
+
+    DatabaseFollower database() {
+        return database;
+    }
+
+    RaftView.Database databaseView() {
+        return new RaftView.Database(
+                database.matched() > 0, !database.isAwaited(), needsDatabase(), false, replica.database.silence());
+    }
+
+    /** Returns whether the voters that answer are no quorum without the database. */
+    private boolean needsDatabase() {
+        if (!replica.membership().usesDatabase()) {
+            return false;
+        }
+        long oldest = replica.now - SILENT_HEARTBEATS * replica.timingNanos.heartbeat();
+        return !replica.deciders()
+                .hasQuorum(voter -> !voter.equals(Membership.DATABASE)
+                        && !replica.suspects.contains(voter)
+                        && lastResponseNanos(voter) >= oldest);
     }
 
     /** Returns whether a reply of a voter can lead to more than the knowledge that it is alive. */
@@ -76,10 +104,13 @@ final class LeaderTerm {
 
     void changeVoters(RaftInput.ChangeVoters change) {
         Membership old = replica.membership();
-        if (transfer.isUnderWay() || !isSettled(old) || !isPossible(change.voters(), old)) {
+        if (transfer.isUnderWay() || !isSettled(old) || !isPossible(change, old)) {
             drop(change.token(), RaftEffect.Dropped.Reason.REFUSED);
         } else {
-            accept(change.token(), appendMembership(new Membership(new TreeSet<>(change.voters()), old.voters())));
+            accept(
+                    change.token(),
+                    appendMembership(
+                            new Membership(new TreeSet<>(change.voters()), old.voters(), change.rule(), old.rule())));
         }
     }
 
@@ -159,6 +190,9 @@ final class LeaderTerm {
     /** Commits the entries that a quorum has on disk, if the last of them belongs to this term (Raft paper, 5.4.2). */
     void advanceCommit() {
         long index = Majority.reached(replica.deciders(), this::matched);
+        if (replica.membership().usesDatabase()) {
+            index = database.limit(index);
+        }
         if (index > replica.commit() && replica.log.termAt(index) == replica.term()) {
             replica.commitTo(index);
         }
@@ -167,7 +201,7 @@ final class LeaderTerm {
 
     /** Returns whether this leader has to stop because the committed voters do not include it. */
     boolean isOver() {
-        return isCommitted() && !replica.isVoter();
+        return isCommitted() && !replica.isVoter() && !replica.mayTakeOver();
     }
 
     /** Sends new entries, commit indexes and heartbeats to the voters. */
@@ -175,9 +209,11 @@ final class LeaderTerm {
         if (reads.areDue() && replica.commit() >= termStart) {
             round++;
             reads.ask(round, replica.commit());
+            readRound = round;
         }
         followers.forEach(this::send);
         departing.forEach(this::send);
+        database.send(round, needsDatabase(), readRound);
         reads.confirmed(Majority.reached(replica.deciders(), this::round));
         transfer.pendingTarget().filter(this::hasWholeLog).ifPresent(this::requestCampaign);
     }
@@ -217,11 +253,19 @@ final class LeaderTerm {
         return replica.log.membershipIndex() <= replica.commit();
     }
 
-    private boolean isPossible(Set<NodeId> voters, Membership old) {
-        return !voters.isEmpty()
+    /** A change that begins to rely on the database would stop all writes if that did not answer. */
+    private boolean isPossible(RaftInput.ChangeVoters change, Membership old) {
+        Set<NodeId> voters = change.voters();
+        boolean reliesMore = change.rule() == QuorumRule.DATABASE
+                ? !old.isOpen()
+                : change.rule() == QuorumRule.WHEEL && !old.usesDatabase();
+        return (!reliesMore || database.isReady())
+                && !voters.isEmpty()
                 && voters.size() <= RaftCodec.MAX_VOTERS
-                && !voters.equals(old.voters())
-                && voters.stream().allMatch(node -> old.voters().contains(node) || hasCaughtUp(node));
+                && !Membership.of(voters, change.rule()).equals(old)
+                && voters.stream()
+                        .allMatch(
+                                node -> old.voters().contains(node) || node.equals(replica.self) || hasCaughtUp(node));
     }
 
     private boolean hasCaughtUp(NodeId node) {
@@ -248,9 +292,10 @@ final class LeaderTerm {
         Optional<NodeId> successor = mostCaughtUp();
         // No other node can be elected while this one alone stands for a pair.
         boolean isNeeded = membership.voters().contains(replica.self)
-                || !replica.deciders().equals(membership);
+                || !replica.deciders().equals(membership)
+                || membership.usesDatabase();
         if (isNeeded || transferAttempts >= MAX_TRANSFERS || successor.isEmpty()) {
-            appendMembership(Membership.of(membership.voters()));
+            appendMembership(Membership.of(membership.voters(), membership.rule()));
         } else {
             transferAttempts++;
             transfer(successor.get());
@@ -334,16 +379,25 @@ final class LeaderTerm {
     }
 
     private long matched(NodeId voter) {
+        if (voter.equals(Membership.DATABASE)) {
+            return database.matched();
+        }
         FollowerProgress follower = followers.get(voter);
         return follower == null ? replica.journal.durable() : follower.matched();
     }
 
     private long lastResponseNanos(NodeId voter) {
+        if (voter.equals(Membership.DATABASE)) {
+            return database.lastResponseNanos();
+        }
         FollowerProgress follower = followers.get(voter);
         return follower == null ? replica.now : follower.lastResponseNanos();
     }
 
     private long round(NodeId voter) {
+        if (voter.equals(Membership.DATABASE)) {
+            return needsDatabase() ? database.round() : 0;
+        }
         FollowerProgress follower = followers.get(voter);
         return follower == null ? round : follower.round();
     }

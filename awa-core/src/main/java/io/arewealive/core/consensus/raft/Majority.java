@@ -6,33 +6,30 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** Majorities: more than half of the voters, and during a change of voters more than half of both sets. An empty set has no majority. */
+/** Counts quorums by the {@link QuorumRule}; during a change of voters, in both sets. An empty set has no majority. */
 final class Majority {
 
     private Majority() {}
 
-    /** Returns whether a majority satisfies the predicate. */
+    /** Returns whether a quorum satisfies the predicate. */
     static boolean of(Membership membership, Predicate<NodeId> yes) {
-        return ofSet(membership.voters(), yes) && (!membership.isJoint() || ofSet(membership.outgoing(), yes));
+        return ofSet(membership.rule(), membership.voters(), yes)
+                && (!membership.isJoint() || ofSet(membership.outgoingRule(), membership.outgoing(), yes));
     }
 
-    /** Returns the highest value that a majority has reached; {@link Long#MIN_VALUE} if there are no voters. */
+    /** Returns the highest value that a quorum has reached; {@link Long#MIN_VALUE} if there are no voters. */
     static long reached(Membership membership, ToLongFunction<NodeId> value) {
-        long incoming = reachedInSet(membership.voters(), value);
-        return membership.isJoint() ? Math.min(incoming, reachedInSet(membership.outgoing(), value)) : incoming;
+        long incoming = reachedInSet(membership.rule(), membership.voters(), value);
+        return membership.isJoint()
+                ? Math.min(incoming, reachedInSet(membership.outgoingRule(), membership.outgoing(), value))
+                : incoming;
     }
 
-    private static boolean ofSet(Set<NodeId> voters, Predicate<NodeId> yes) {
-        int count = 0;
-        for (NodeId voter : voters) {
-            if (yes.test(voter)) {
-                count++;
-            }
-        }
-        return count >= quorum(voters.size());
+    private static boolean ofSet(QuorumRule rule, Set<NodeId> voters, Predicate<NodeId> yes) {
+        return reachedInSet(rule, voters, voter -> yes.test(voter) ? 1 : 0) > 0;
     }
 
-    private static long reachedInSet(Set<NodeId> voters, ToLongFunction<NodeId> value) {
+    private static long reachedInSet(QuorumRule rule, Set<NodeId> voters, ToLongFunction<NodeId> value) {
         if (voters.isEmpty()) {
             return Long.MIN_VALUE;
         }
@@ -42,7 +39,11 @@ final class Majority {
             values[count++] = value.applyAsLong(voter);
         }
         Arrays.sort(values);
-        return values[count - quorum(count)];
+        return switch (rule) {
+            case MAJORITY -> values[count - quorum(count)];
+            case DATABASE -> value.applyAsLong(Membership.DATABASE);
+            case WHEEL -> Math.max(values[0], Math.min(values[count - 1], value.applyAsLong(Membership.DATABASE)));
+        };
     }
 
     private static int quorum(int voters) {

@@ -5,19 +5,32 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The voters. While {@code outgoing} is not empty, the change of voters is joint: a decision needs a majority of both sets (Raft thesis 4.3).
+ * The voters. While {@code outgoing} is not empty, the change of voters is joint: a decision needs a quorum of both sets (Raft thesis 4.3).
  *
  * @param voters the voters; during a change, the new ones
  * @param outgoing during a change, the previous voters; otherwise empty
  */
-public record Membership(SortedSet<NodeId> voters, SortedSet<NodeId> outgoing) {
+public record Membership(
+        SortedSet<NodeId> voters, SortedSet<NodeId> outgoing, QuorumRule rule, QuorumRule outgoingRule) {
+
+    /** Stands for the database wherever the members of a quorum are counted. */
+    public static final NodeId DATABASE = new NodeId(new UUID(-1, 0));
 
     /** Copies the sets. */
     public Membership {
         voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
         outgoing = Collections.unmodifiableSortedSet(new TreeSet<>(outgoing));
+        outgoingRule = outgoing.isEmpty() ? rule : outgoingRule;
+    }
+
+    /** Creates a membership in which majorities decide. */
+    public Membership(SortedSet<NodeId> voters, SortedSet<NodeId> outgoing) {
+        this(voters, outgoing, QuorumRule.MAJORITY, QuorumRule.MAJORITY);
     }
 
     /** Returns the membership of a node that has not joined yet. Without voters, it never campaigns. */
@@ -27,7 +40,37 @@ public record Membership(SortedSet<NodeId> voters, SortedSet<NodeId> outgoing) {
 
     /** Returns a membership that is not changing. */
     public static Membership of(Set<NodeId> voters) {
-        return new Membership(new TreeSet<>(voters), new TreeSet<>());
+        return of(voters, QuorumRule.MAJORITY);
+    }
+
+    /** Returns a membership with this rule that is not changing. */
+    public static Membership of(Set<NodeId> voters, QuorumRule rule) {
+        return new Membership(new TreeSet<>(voters), new TreeSet<>(), rule, rule);
+    }
+
+    /** Returns whether either set has this rule. */
+    public boolean has(QuorumRule wanted) {
+        return rule == wanted || outgoingRule == wanted;
+    }
+
+    /** Returns whether the database is a member of the quorum. */
+    public boolean usesDatabase() {
+        return has(QuorumRule.DATABASE) || has(QuorumRule.WHEEL);
+    }
+
+    /** Returns whether the database alone decides, so that any node may become the leader. */
+    public boolean isOpen() {
+        return rule == QuorumRule.DATABASE && outgoingRule == QuorumRule.DATABASE;
+    }
+
+    /** Returns whether the voters that satisfy the predicate, which is also asked for {@link #DATABASE}, form a quorum. */
+    public boolean hasQuorum(Predicate<NodeId> counts) {
+        return Majority.of(this, counts);
+    }
+
+    /** Returns the voters of both sets. */
+    public Stream<NodeId> allVoters() {
+        return Stream.concat(voters.stream(), outgoing.stream()).distinct();
     }
 
     /** Returns whether there are so few voters that a write may wait for the disk of an observer. */
@@ -47,7 +90,11 @@ public record Membership(SortedSet<NodeId> voters, SortedSet<NodeId> outgoing) {
     Membership without(NodeId other, NodeId one) {
         Set<NodeId> pair = Set.of(one, other);
         SortedSet<NodeId> alone = new TreeSet<>(Set.of(one));
-        return new Membership(voters.equals(pair) ? alone : voters, outgoing.equals(pair) ? alone : outgoing);
+        return new Membership(
+                rule == QuorumRule.MAJORITY && voters.equals(pair) ? alone : voters,
+                outgoingRule == QuorumRule.MAJORITY && outgoing.equals(pair) ? alone : outgoing,
+                rule,
+                outgoingRule);
     }
 
     /** Returns whether the node is in either set. */

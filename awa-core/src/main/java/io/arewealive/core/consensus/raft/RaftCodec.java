@@ -5,8 +5,12 @@ import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.node.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /** The binary format of Raft messages, on the network and in the files of the log. Checks every length before it allocates memory. */
 @SuppressWarnings("EnumOrdinal") // the ordinals are part of the format, which a test verifies
@@ -62,7 +66,28 @@ public final class RaftCodec {
     }
 
     public static void writeMembership(WireWriter out, Membership membership) {
-        out.list(membership.voters(), RaftCodec::writeNode).list(membership.outgoing(), RaftCodec::writeNode);
+        writeVoters(out, membership.voters(), membership.rule());
+        writeVoters(out, membership.outgoing(), membership.outgoingRule());
+    }
+
+    /** A rule is written as a reserved id among the voters, so that earlier versions can still follow the log as observers. */
+    private static void writeVoters(WireWriter out, Set<NodeId> voters, QuorumRule rule) {
+        List<NodeId> ids = new ArrayList<>(voters);
+        if (rule != QuorumRule.MAJORITY && !voters.isEmpty()) {
+            ids.add(idOf(rule));
+        }
+        out.list(ids, RaftCodec::writeNode);
+    }
+
+    private static NodeId idOf(QuorumRule rule) {
+        return new NodeId(new UUID(-1, rule.ordinal()));
+    }
+
+    private static QuorumRule removeRule(Set<NodeId> ids) {
+        if (ids.remove(idOf(QuorumRule.DATABASE))) {
+            return QuorumRule.DATABASE;
+        }
+        return ids.remove(idOf(QuorumRule.WHEEL)) ? QuorumRule.WHEEL : QuorumRule.MAJORITY;
     }
 
     /**
@@ -73,7 +98,7 @@ public final class RaftCodec {
     public static Membership readMembership(WireReader in) {
         var voters = new TreeSet<>(in.list(MAX_VOTERS, RaftCodec::readNode));
         var outgoing = new TreeSet<>(in.list(MAX_VOTERS, RaftCodec::readNode));
-        return new Membership(voters, outgoing);
+        return new Membership(voters, outgoing, removeRule(voters), removeRule(outgoing));
     }
 
     /** Writes the metadata of a snapshot. */

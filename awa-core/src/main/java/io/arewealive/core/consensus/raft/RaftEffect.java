@@ -85,4 +85,10 @@ public sealed interface RaftEffect {
 
     /** This node has stopped taking part because its disk failed, or because its log conflicts with that of another node. */
     record Halted(String reason) implements RaftEffect {}
+
+    /** Write to the database, then answer with exactly one {@code DatabaseWritten}. */
+    record WriteDatabase(LogWrite write) implements RaftEffect {}
+
+    /** Encode the state as it is after the preceding effects, then answer with {@code SnapshotEncoded}. */
+    record EncodeSnapshot(SnapshotMeta meta) implements RaftEffect {}
 }

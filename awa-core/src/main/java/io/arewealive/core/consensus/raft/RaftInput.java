@@ -4,6 +4,7 @@ import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.node.NodeId;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -42,7 +43,12 @@ public sealed interface RaftInput {
     }
 
     /** Change the voters if this node is the leader. Answered by {@code Accepted} or {@code Dropped}. */
-    record ChangeVoters(long token, Set<NodeId> voters) implements RaftInput {
+    record ChangeVoters(long token, Set<NodeId> voters, QuorumRule rule) implements RaftInput {
+        /** Creates a change after which majorities decide. */
+        public ChangeVoters(long token, Set<NodeId> voters) {
+            this(token, voters, QuorumRule.MAJORITY);
+        }
+
         /** Copies the set. */
         public ChangeVoters {
             voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
@@ -95,4 +101,33 @@ public sealed interface RaftInput {
 
     /** The snapshot of the state machine at this index is durable, so the log before it may be removed. */
     record SnapshotSaved(SnapshotMeta meta) implements RaftInput {}
+
+    /**
+     * How this node uses the database.
+     *
+     * @param storesLog whether a leader copies its log there although the quorum does not include the database yet
+     * @param mayTakeOver whether this node may lead without being a voter, if the database alone decides
+     * @param minTerm the lowest term for a campaign, which follows the clock
+     */
+    record DatabaseUse(boolean storesLog, boolean mayTakeOver, long minTerm) implements RaftInput {
+        static final DatabaseUse NONE = new DatabaseUse(false, false, 0);
+    }
+
+    /**
+     * The database was read.
+     *
+     * @param head empty if that has failed
+     * @param isAbandoned whether no leader uses it
+     * @param sinceNanos when this head was first read
+     */
+    record DatabaseRead(Optional<LogHead> head, boolean isAbandoned, long sinceNanos) implements RaftInput {}
+
+    /** The answer to {@code WriteDatabase}. */
+    record DatabaseWritten(LogWrite.Result result) implements RaftInput {}
+
+    /** The log of this head was loaded. If its snapshot has no data, it only marks the committed entry of this node that the entries follow. */
+    record DatabaseLoaded(LogHead head, RecoveredState log) implements RaftInput {}
+
+    /** The answer to {@code EncodeSnapshot}. */
+    record SnapshotEncoded(SnapshotMeta meta, Bytes data) implements RaftInput {}
 }

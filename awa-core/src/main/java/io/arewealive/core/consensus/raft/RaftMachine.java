@@ -113,14 +113,20 @@ public final class RaftMachine {
                 replica.commit(),
                 replica.applied(),
                 replica.log.lastIndex(),
+                replica.log.lastTerm(),
                 replica.log.baseIndex() + 1,
                 replica.membership(),
+                !replica.membership().isJoint() && replica.log.membershipIndex() <= replica.commit(),
                 replica.deciders(),
                 replica.remoteUpdates(),
                 replica.lastReplication(),
                 hasQuorum(),
                 leadership.map(LeaderTerm::voterPositions).orElse(Map.of()),
-                leadership.map(LeaderTerm::observerPositions).orElse(Map.of()));
+                leadership.map(LeaderTerm::observerPositions).orElse(Map.of()),
+                leadership
+                        .map(LeaderTerm::databaseView)
+                        .orElseGet(() -> new RaftView.Database(
+                                false, false, false, replica.database.hindersElection(), Optional.empty())));
     }
 
     /**
@@ -172,6 +178,7 @@ public final class RaftMachine {
             suspect(suspect);
         } else if (input instanceof RaftInput.Reachable reachable) {
             puller.reachable(reachable.nodes());
+            election.reachable(reachable.nodes());
         } else if (input instanceof RaftInput.Preferred preferred) {
             puller.preferred(preferred.nodes());
         } else if (input instanceof RaftInput.UpstreamLost lost) {
@@ -187,7 +194,52 @@ public final class RaftMachine {
         } else if (input instanceof RaftInput.PersistFailed failed) {
             halt(failed.reason());
         } else {
+            handleDatabase(input);
+        }
+    }
+
+    private void handleDatabase(RaftInput input) {
+        if (input instanceof RaftInput.DatabaseUse use) {
+            replica.database.use(use);
+        } else if (input instanceof RaftInput.DatabaseWritten written) {
+            replica.database.written(written.result());
+            leadership.ifPresent(leading -> leading.database().written(written.result()));
+        } else if (input instanceof RaftInput.DatabaseRead read) {
+            databaseRead(read);
+        } else if (input instanceof RaftInput.DatabaseLoaded loaded) {
+            databaseLoaded(loaded);
+        } else if (input instanceof RaftInput.SnapshotEncoded encoded) {
+            leadership.ifPresent(leading -> leading.database().encoded(encoded));
+        } else {
             throw new AssertionError("unhandled " + input);
+        }
+    }
+
+    private void databaseRead(RaftInput.DatabaseRead read) {
+        boolean wasVacant = replica.database.isVacant();
+        replica.database.read(read);
+        if (replica.database.showsConflict()) {
+            halt(describeConflict(replica.leader.orElseThrow()));
+        } else if (replica.database.isVacant() && (!wasVacant || replica.role == replica.passiveRole())) {
+            campaignSoon();
+        }
+    }
+
+    private void databaseLoaded(RaftInput.DatabaseLoaded loaded) {
+        if (leadership.isEmpty()
+                && !replica.hasLiveLeader()
+                && !replica.isInstalling()
+                && replica.database.isAhead(loaded.head())) {
+            replica.adopt(loaded.head().log(), loaded.log());
+            replica.role = replica.passiveRole();
+            campaignSoon();
+        }
+    }
+
+    private void campaignSoon() {
+        syncRole();
+        if (replica.membership().usesDatabase() && !replica.hasLiveLeader()) {
+            election.startNextRound();
         }
     }
 
@@ -309,7 +361,10 @@ public final class RaftMachine {
 
     private void snapshotSaved(SnapshotMeta meta) {
         if (!replica.isInstalling() && meta.index() > replica.log.snapshot().index()) {
-            replica.log.compact(meta, replica.timing.promoteWithin());
+            replica.log.compact(
+                    meta,
+                    replica.timing.promoteWithin(),
+                    leadership.map(leading -> leading.database().neededIndex()).orElse(Long.MAX_VALUE));
         }
     }
 
@@ -401,6 +456,9 @@ public final class RaftMachine {
             syncRole();
             if (leadership.isEmpty() && election.advance()) {
                 becomeLeader();
+            }
+            if (leadership.isPresent()) {
+                enterTerm(replica.database.term());
             }
             leadership.ifPresent(LeaderTerm::advanceCommit);
             write();

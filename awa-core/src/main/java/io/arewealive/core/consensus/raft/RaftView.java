@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param lastIndex the last index of the log
  * @param firstIndex the first index that is still in memory
  * @param membership the voters in effect
+ * @param isSettled whether they are committed and not changing
  * @param deciders the voters whose majority decides: all, unless this node decides without the other one of a pair
  * @param remoteUpdates how often this node has received anything from the log of another; while this is unchanged, no other node has decided anything
  *     that needed this one
@@ -34,14 +35,31 @@ public record RaftView(
         long commit,
         long applied,
         long lastIndex,
+        long lastTerm,
         long firstIndex,
         Membership membership,
+        boolean isSettled,
         Membership deciders,
         long remoteUpdates,
         long lastReplicationNanos,
         boolean quorum,
         Map<NodeId, Long> voterPositions,
-        Map<NodeId, Long> observerPositions) {
+        Map<NodeId, Long> observerPositions,
+        Database database) {
+
+    /**
+     * What a leader knows of the database.
+     *
+     * @param hasLog whether it has held the log of this leader after its last write
+     * @param isLate whether it fails or is slow, so that commits no longer wait for it unless they need it
+     * @param isNeeded whether the voters that answer are no quorum without it
+     * @param hasLostData on other nodes: whether there is no leader, and it lacks entries that it had
+     */
+    public record Database(
+            boolean hasLog, boolean isLate, boolean isNeeded, boolean hasLostData, Optional<Silence> silence) {}
+
+    /** The database alone has elected the leader of this term, whose log then ended at this index. Nothing was confirmed since that time. */
+    public record Silence(long term, long lastIndex, long sinceNanos) {}
 
     /** Copies the maps. */
     public RaftView {

@@ -33,6 +33,7 @@ final class Replica {
     final Outbox out = new Outbox();
     final EntryLog log;
     final Journal journal;
+    final DatabaseVoter database = new DatabaseVoter(this);
     final Set<NodeId> suspects = new HashSet<>();
 
     long now;
@@ -113,7 +114,13 @@ final class Replica {
      */
     boolean mayLead() {
         return isVoter()
-                || (log.membershipIndex() > commit && log.membershipAt(commit).isVoter(self));
+                || (log.membershipIndex() > commit && log.membershipAt(commit).isVoter(self))
+                || (mayTakeOver() && database.isVacant());
+    }
+
+    /** Returns whether this node need not be a voter to lead. */
+    boolean mayTakeOver() {
+        return membership().isOpen() && database.use().mayTakeOver();
     }
 
     /** Returns the role of this node while it is neither the leader nor a candidate. */
@@ -142,7 +149,7 @@ final class Replica {
 
     /** Enters the next term and votes for itself. */
     void campaign() {
-        hardState = new HardState(term() + 1, Optional.of(self));
+        hardState = new HardState(membership().usesDatabase() ? database.nextTerm() : term() + 1, Optional.of(self));
         journal.hardState(hardState);
         leader = Optional.empty();
     }
@@ -150,6 +157,7 @@ final class Replica {
     /** Records contact from the leader of the current term. */
     void leaderContacted(NodeId node) {
         leaderContacted = now;
+        database.leaderContacted();
         leader = Optional.of(node);
     }
 
@@ -209,7 +217,7 @@ final class Replica {
             return prevIndex <= commit ? Merge.DAMAGED : Merge.CONFLICT;
         }
         for (Entry entry : entries) {
-            if (entry.index() <= log.baseIndex() || log.matches(entry.index(), entry.term())) {
+            if (entry.index() < log.baseIndex() || log.matches(entry.index(), entry.term())) {
                 continue;
             }
             if (entry.index() <= commit) {
@@ -222,6 +230,22 @@ final class Replica {
             log.append(entry);
         }
         return Merge.DONE;
+    }
+
+    /** Adopts a more up-to-date log, unless it conflicts with committed entries. */
+    void adopt(StoredLog stored, RecoveredState loaded) {
+        long lastTerm = stored.lastTerm();
+        // The leader of a later term than that of the log may count on entries that are truncated now.
+        enterTerm(term() > lastTerm ? term() + 1 : lastTerm);
+        SnapshotMeta base = loaded.snapshot();
+        if (base.index() > commit) {
+            install(base, loaded.snapshotData());
+        }
+        if (merge(base.index(), base.term(), loaded.entries()) == Merge.DONE) {
+            commitTo(loaded.commit());
+        } else {
+            database.conflictsWith(stored);
+        }
     }
 
     /** Returns whether the entries have consecutive indexes, possible terms and readable memberships. */

@@ -104,6 +104,7 @@ public interface Command {
             case 47 -> new RecordProgress(id(in), in.i64(), in.i64());
             case 48 -> new SetProtocol(id(in), in.i32());
             case 49 -> new WriteAndPublish(KvCodec.read(in.u8(), in), in.list(MAX_EVENTS, ClusterEventDraft::read));
+            case 50 -> new RaiseTokens(in.i64());
             case 80 -> new ExpireLease(in.i64(), in.i64());
             default -> throw new WireException("unknown command number " + number);
         };
@@ -357,6 +358,25 @@ public interface Command {
         @Override
         public CommandResult apply(CommandContext context) {
             return context.setProtocol(node, version);
+        }
+    }
+
+    /** Makes all further fencing tokens greater than this one. */
+    record RaiseTokens(long floor) implements Command, OfNoNode {
+        @Override
+        public void write(WireWriter out) {
+            out.u8(50).i64(floor);
+        }
+
+        @Override
+        public CommandResult apply(CommandContext context) {
+            context.keyValueState().startTokensAfter(floor);
+            return CommandResult.done(context.index());
+        }
+
+        @Override
+        public int protocol() {
+            return Protocol.DATABASE_QUORUM;
         }
     }
 

@@ -24,4 +24,9 @@ public final class FencingTokens {
         long millis = Math.max(0, wallMillis - EPOCH_MILLIS);
         return ((millis / MINUTE_MILLIS) << MINUTE_SHIFT) + ((millis % MINUTE_MILLIS) << MINUTE_SHIFT) / MINUTE_MILLIS;
     }
+
+    /** Returns the milliseconds since 2024, the lowest term of a leader that the database elects. */
+    public static long termAt(long wallMillis) {
+        return Math.max(0, wallMillis - EPOCH_MILLIS);
+    }
 }

@@ -9,6 +9,7 @@ import io.arewealive.core.consensus.nodetable.TableView;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.raft.RaftCodec;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
@@ -67,7 +68,17 @@ public final class OfflineLogSurvey {
     }
 
     /** The initial state of an epoch. */
-    public record InitialState(SnapshotMeta meta, Bytes data) {}
+    public record InitialState(SnapshotMeta meta, Bytes data) {
+        /** Returns a copy whose voter decides by this rule. */
+        public InitialState with(QuorumRule rule) {
+            return new InitialState(
+                    new SnapshotMeta(
+                            meta.index(),
+                            meta.term(),
+                            Membership.of(meta.membership().voters(), rule)),
+                    data);
+        }
+    }
 
     /**
      * Applies the command that makes this node the only voter of a new epoch, and returns the resulting state. This object then represents

@@ -3,9 +3,12 @@ package io.arewealive.core.consensus.step;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.LogRequest;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.raft.RaftEffect;
+import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
 import io.arewealive.event.Event;
 import io.arewealive.kv.KvChange;
@@ -95,11 +98,20 @@ public sealed interface Effect {
     /** Bootstraps this cluster on disk. Answered by {@link Input.Bootstrapped}. */
     record Bootstrap(UUID clusterId) implements Effect {}
 
-    /** Starts this epoch on disk, with everything in the current log and this node as the only voter. Answered by {@link Input.ClusterFormed}. */
-    record FormCluster(ClusterEntry cluster) implements Effect {}
+    /** Starts this epoch on disk, with the stored or else the current log, and this node as the only voter. Answered by {@link Input.ClusterFormed}. */
+    record FormCluster(ClusterEntry cluster, QuorumRule rule, Optional<RecoveredState> storedLog) implements Effect {}
+
+    /** A request to the discovery table. */
+    sealed interface DatabaseQuery extends Effect {}
+
+    /** Accesses the log in the database. Answered by {@link Input.LogAnswered}, unless the database hangs. */
+    record QueryLog(long number, LogRequest request) implements DatabaseQuery {}
+
+    /** Encodes the state outside the loop. Answered by {@link Input.SnapshotEncoded}, unless that fails. */
+    record EncodeSnapshot(SnapshotMeta meta, Supplier<Bytes> data) implements Effect {}
 
     /** Changes the discovery table in one transaction, then reads it. Answered by {@link Input.DiscoveryAnswered}, unless the database hangs. */
-    record QueryDiscovery(long request, List<RowChange> changes) implements Effect {
+    record QueryDiscovery(long request, List<RowChange> changes) implements DatabaseQuery {
         /** Copies the list. */
         public QueryDiscovery {
             changes = List.copyOf(changes);

@@ -1,8 +1,10 @@
 package io.arewealive.core.consensus.step;
 
 import io.arewealive.command.CommandId;
+import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
+import io.arewealive.core.consensus.discovery.LogAnswer;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftMessage;
 import io.arewealive.core.consensus.raft.RecoveredState;
@@ -106,6 +108,12 @@ public sealed interface Input {
 
     /** The answer to {@link Effect.QueryDiscovery}. */
     record DiscoveryAnswered(long request, DiscoveryAnswer answer) implements Input {}
+
+    /** The answer to {@link Effect.QueryLog}. */
+    record LogAnswered(long number, LogAnswer answer) implements Input {}
+
+    /** The answer to {@link Effect.EncodeSnapshot}. */
+    record SnapshotEncoded(SnapshotMeta meta, Bytes data) implements Input {}
 
     /** The number of hosts to which an entry of {@code awa.join} resolves at present. */
     record NameResolved(String address, int hosts) implements Input {}

@@ -88,8 +88,14 @@ public sealed interface Message
      * A request of a node without a cluster to join this one.
      *
      * @param replace whether it permanently replaces an offline node of the same name
+     * @param needsRow whether it has found the log of the cluster in its database, which might be a copy
      */
-    record Join(Node self, boolean replace) implements Message {}
+    record Join(Node self, boolean replace, boolean needsRow) implements Message {
+        /** Creates a request that all versions can read. */
+        public Join(Node self, boolean replace) {
+            this(self, replace, false);
+        }
+    }
 
     /** A message between nodes that bootstrap a cluster together. */
     record Bootstrap(BootstrapMessage message) implements Message {}

@@ -47,6 +47,9 @@ public final class MessageCodec {
         } else if (message instanceof Message.Join join) {
             ChangeCodec.writeNode(out.u8(5), join.self());
             out.bool(join.replace());
+            if (join.needsRow()) {
+                out.bool(true);
+            }
         } else if (message instanceof Message.JoinReply joined) {
             out.u8(6).uuid(joined.clusterId()).text(joined.result().name()).text(joined.message());
         } else if (message instanceof Message.Submit submit) {
@@ -110,7 +113,7 @@ public final class MessageCodec {
             case 2 -> new Message.Heartbeat(NodeFacts.read(in));
             case 3 -> new Message.Ping(in.i64());
             case 4 -> new Message.PingReply(in.i64(), NodeFacts.read(in), Optional.empty());
-            case 5 -> new Message.Join(ChangeCodec.readNode(in), in.bool());
+            case 5 -> new Message.Join(ChangeCodec.readNode(in), in.bool(), in.remaining() > 0 && in.bool());
             case 6 -> new Message.JoinReply(in.uuid(), word(JoinResult.class, in), in.text(MAX_TEXT));
             case 7 -> new Message.Submit(in.bytes(MAX_COMMAND));
             case 8 -> readSubmitted(in);

@@ -2,8 +2,10 @@ package io.arewealive.core.consensus.step;
 
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * What a node reports about the platform it runs on. Each component is empty if the node runs an earlier version, which does not report it.
@@ -11,15 +13,16 @@ import java.util.OptionalLong;
  *
  * @param java the version of Java
  * @param packageHost its incarnation, if it is set up to run failover packages. Other nodes then wait for its probes
+ * @param quorum its {@code awa.discovery.quorum}, if it has a database
  */
-public record Platform(Optional<String> java, OptionalLong packageHost) {
+public record Platform(Optional<String> java, OptionalLong packageHost, Optional<QuorumSetting> quorum) {
 
     /** The platform of a node that does not report any. */
-    public static final Platform UNKNOWN = new Platform(Optional.empty(), OptionalLong.empty());
+    public static final Platform UNKNOWN = new Platform(Optional.empty(), OptionalLong.empty(), Optional.empty());
 
     /** The platform of this process. */
     public static final Platform CURRENT =
-            new Platform(Optional.of(System.getProperty("java.version", "")), OptionalLong.empty());
+            new Platform(Optional.of(System.getProperty("java.version", "")), OptionalLong.empty(), Optional.empty());
 
     private static final int MAX_TEXT = 64;
 
@@ -27,12 +30,18 @@ public record Platform(Optional<String> java, OptionalLong packageHost) {
         write(out, java);
         out.bool(packageHost.isPresent());
         packageHost.ifPresent(out::i64);
+        write(out, quorum.map(QuorumSetting::name));
     }
 
     /** Reads as many components as the message contains. */
     static Platform read(WireReader in) {
         return new Platform(
-                readText(in), in.remaining() > 0 && in.bool() ? OptionalLong.of(in.i64()) : OptionalLong.empty());
+                readText(in),
+                in.remaining() > 0 && in.bool() ? OptionalLong.of(in.i64()) : OptionalLong.empty(),
+                readText(in)
+                        .flatMap(name -> Stream.of(QuorumSetting.values())
+                                .filter(each -> each.name().equals(name))
+                                .findFirst()));
     }
 
     private static void write(WireWriter out, Optional<String> text) {

@@ -52,10 +52,23 @@ public final class LimitedConnection implements AutoCloseable {
         return statement;
     }
 
-    /** Turns automatic commits off until this object is closed. */
-    public void beginTransaction() throws SQLException {
-        restoresAutoCommit |= connection.getAutoCommit();
-        connection.setAutoCommit(false);
+    /** Turns automatic commits on or off until this object is closed. */
+    public void setAutoCommit(boolean autoCommit) throws SQLException {
+        if (connection.getAutoCommit() != autoCommit) {
+            connection.setAutoCommit(autoCommit);
+            restoresAutoCommit = !restoresAutoCommit;
+        }
+    }
+
+    /** Lets PostgreSQL end the current transaction, and so release its locks, if this host is lost in the middle of it. */
+    public void limitTransaction() throws SQLException {
+        if (!connection.getAutoCommit()
+                && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+            try (PreparedStatement limit = prepare(
+                    "SET LOCAL idle_in_transaction_session_timeout = " + LoginLimits.RESPONSE_TIMEOUT.toMillis())) {
+                limit.execute();
+            }
+        }
     }
 
     /** Ends the transaction, unless the connection commits automatically. */
@@ -85,7 +98,7 @@ public final class LimitedConnection implements AutoCloseable {
                 Statement statement = connection.createStatement()) {
             endTransaction(false);
             if (restoresAutoCommit) {
-                connection.setAutoCommit(true);
+                setAutoCommit(!connection.getAutoCommit());
             }
             if (queryTimeout.isPresent()) {
                 statement.setQueryTimeout(queryTimeout.getAsInt());

@@ -26,8 +26,7 @@ public interface TableQuery<T> {
             return run();
         } catch (SQLException e) {
             rollBack(connection, e);
-            // SQLite has no SQL states.
-            if (e.getSQLState() != null && MISSING.stream().noneMatch(state -> Schema.isOfClass(e, state))) {
+            if (!mayBeMissing(e)) {
                 throw e;
             }
         }
@@ -45,6 +44,11 @@ public interface TableQuery<T> {
             }
         }
         return run();
+    }
+
+    /** Returns whether an error can mean that the table is missing. SQLite has no SQL states. */
+    static boolean mayBeMissing(SQLException e) {
+        return e.getSQLState() == null || MISSING.stream().anyMatch(state -> Schema.isOfClass(e, state));
     }
 
     /** Databases report a missing table and missing rights with the same class of SQL states, so the remedy names both. */

@@ -1,10 +1,16 @@
 package io.arewealive.core.storage.discovery;
 
+import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.LogAnswer;
+import io.arewealive.core.consensus.discovery.LogCodec;
+import io.arewealive.core.consensus.discovery.LogRequest;
 import io.arewealive.core.consensus.discovery.RowChange;
+import io.arewealive.core.consensus.raft.LogWrite;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.TableQuery;
+import io.arewealive.show.FailureText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,39 +19,43 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
- * The rows of one cluster in the table {@code awa_discovery}, which is created if it is missing. Each call borrows a connection, and returns
+ * The rows of one cluster in the table {@code awa_discovery}. Each call borrows a connection, and returns
  * it as it was. Thread-safe.
  */
 public final class DiscoveryTable {
-    static final String CREATE_TABLE =
-            "CREATE TABLE awa_discovery (cluster_name VARCHAR(128) NOT NULL, entry_key VARCHAR(64) NOT NULL,"
+    /** Only MySQL and MariaDB read the comment. They would otherwise ignore the case of names. */
+    private static final String DEFINITION =
+            "awa_discovery (cluster_name VARCHAR(128) /*! COLLATE utf8mb4_bin */ NOT NULL, entry_key VARCHAR(64) NOT NULL,"
                     + " revision NUMERIC(18) NOT NULL, content VARCHAR(4000) NOT NULL, PRIMARY KEY (cluster_name, entry_key))";
 
+    /** The statement for operators. */
+    static final String CREATE_TABLE = "CREATE TABLE IF NOT EXISTS " + DEFINITION;
+
     private static final String SELECT =
-            "SELECT entry_key, revision, content FROM awa_discovery WHERE cluster_name = ?";
+            "SELECT entry_key, revision, content, cluster_name FROM awa_discovery WHERE cluster_name = ?";
     private static final String INSERT =
             "INSERT INTO awa_discovery (revision, content, cluster_name, entry_key) VALUES (?, ?, ?, ?)";
     private static final String IF_UNCHANGED = " WHERE cluster_name = ? AND entry_key = ? AND revision = ?";
     private static final String UPDATE = "UPDATE awa_discovery SET revision = ?, content = ?" + IF_UNCHANGED;
     private static final String DELETE = "DELETE FROM awa_discovery" + IF_UNCHANGED;
 
-    /** The SQL states of a duplicate key, and of a transaction that was rolled back in favor of another one. */
-    private static final Set<String> CONFLICTS = Set.of("23000", "23505", "40001", "40P01");
-
-    /** SQLite has no SQL states. These are its codes of a busy database and a violated constraint. */
-    private static final Set<Integer> SQLITE_CONFLICTS = Set.of(5, 19);
-
     private static final int MAX_ROWS = 20_000;
+
+    /** An SQL state that does not suggest a missing table. */
+    private static final String DATA_ERROR = "22000";
 
     private final DataSource database;
     private final String cluster;
+    private final boolean createsTable;
 
-    public DiscoveryTable(DataSource database, String cluster) {
+    /** @param createsTable whether the table is created if it is missing */
+    public DiscoveryTable(DataSource database, String cluster, boolean createsTable) {
+        this.createsTable = createsTable;
         this.database = database;
         this.cluster = cluster;
     }
@@ -95,11 +105,50 @@ public final class DiscoveryTable {
         }
     }
 
+    /** Accesses the log. Each statement commits by itself. */
+    public LogAnswer execute(LogRequest request) throws SQLException {
+        try (var connection = new LimitedConnection(database.getConnection())) {
+            connection.setAutoCommit(true);
+            var blocks = new LogBlocks(connection, cluster);
+            if (request instanceof LogRequest.Read read) {
+                return new LogAnswer.Blocks(blocks.read(read.last()));
+            }
+            if (request instanceof LogRequest.Discard discard) {
+                return new LogAnswer.Done(blocks.discard(discard.firstNeeded()));
+            }
+            LogWrite write = ((LogRequest.Write) request).write();
+            DiscoveryRow head = LogCodec.rowOf(write.head());
+            blocks.insert(write.blocks());
+            return new LogAnswer.Done(apply(connection, List.of(RowChange.put(write.expectedRevision(), head)))
+                    || select(connection).contains(head));
+        }
+    }
+
     private List<DiscoveryRow> list(LimitedConnection connection) throws SQLException {
+        connection.setAutoCommit(true);
         TableQuery<List<DiscoveryRow>> query = () -> select(connection);
-        List<DiscoveryRow> rows = query.runOrCreate(connection.jdbc(), CREATE_TABLE);
-        connection.endTransaction(true);
-        return rows;
+        try {
+            return createsTable ? query.runOrCreate(connection.jdbc(), "CREATE TABLE " + DEFINITION) : query.run();
+        } catch (SQLException e) {
+            if (!TableQuery.mayBeMissing(e) && Stream.of(e.getSuppressed()).noneMatch(SQLException.class::isInstance)) {
+                throw e;
+            }
+            String reason = createsTable
+                    ? e.getMessage()
+                    : FailureText.firstLine(e) + "; with awa.discovery.create-table=false, create it yourself";
+            throw new SQLException(reason + ": " + CREATE_TABLE, e.getSQLState(), e.getErrorCode(), e);
+        }
+    }
+
+    /** The cluster that came first continues in a table that ignores the case of names. */
+    private void rejectNamesake(String key, String name) throws SQLException {
+        if (key.equals(ClusterEntry.KEY) || key.equals(DiscoveryRow.KEYS)) {
+            throw new SQLException(
+                    "it does not tell the cluster " + cluster + " from " + name
+                            + "; use that spelling for the same cluster, or separate the two, in MySQL with:"
+                            + " ALTER TABLE awa_discovery MODIFY cluster_name VARCHAR(128) COLLATE utf8mb4_bin NOT NULL",
+                    DATA_ERROR);
+        }
     }
 
     private List<DiscoveryRow> select(LimitedConnection connection) throws SQLException {
@@ -109,20 +158,26 @@ public final class DiscoveryTable {
             select.setMaxRows(MAX_ROWS);
             try (ResultSet result = select.executeQuery()) {
                 while (result.next()) {
-                    rows.add(new DiscoveryRow(result.getString(1), result.getLong(2), result.getString(3)));
+                    if (cluster.equals(result.getString(4))) {
+                        rows.add(new DiscoveryRow(result.getString(1), result.getLong(2), result.getString(3)));
+                    } else {
+                        rejectNamesake(result.getString(1), result.getString(4));
+                    }
                 }
             }
         }
         if (rows.size() == MAX_ROWS) {
-            throw new SQLException("it has " + MAX_ROWS + " or more rows of the cluster " + cluster
-                    + "; delete those of former nodes");
+            throw new SQLException(
+                    "it has " + MAX_ROWS + " or more rows of the cluster " + cluster + "; delete those of former nodes",
+                    DATA_ERROR);
         }
         return rows;
     }
 
-    /** All nodes lock rows in the order of their keys, which prevents deadlocks. */
+    /** All nodes lock rows in the order of their keys, which prevents deadlocks. A single change holds no lock if its node is lost. */
     private boolean apply(LimitedConnection connection, List<RowChange> changes) throws SQLException {
-        connection.beginTransaction();
+        connection.setAutoCommit(changes.size() == 1);
+        connection.limitTransaction();
         try {
             boolean applied = true;
             for (RowChange change : changes.stream()
@@ -133,10 +188,7 @@ public final class DiscoveryTable {
             connection.endTransaction(applied);
             return applied;
         } catch (SQLException e) {
-            boolean isConflict = e.getSQLState() == null
-                    ? SQLITE_CONFLICTS.contains(e.getErrorCode())
-                    : CONFLICTS.contains(e.getSQLState());
-            if (!isConflict) {
+            if (!SqlConflicts.isConflict(e)) {
                 throw e;
             }
             connection.endTransaction(false);

@@ -78,9 +78,9 @@ class FormationRulesTest {
         }
 
         assertTrue(new FormationRules(true, true)
-                .obstacle(view, empty, Membership.none())
+                .obstacle(view, empty, Membership.none(), false)
                 .isPresent());
-        assertEquals(Optional.empty(), new FormationRules(true, false).obstacle(view, empty, Membership.none()));
+        assertEquals(Optional.empty(), new FormationRules(true, false).obstacle(view, empty, Membership.none(), false));
     }
 
     @Test
@@ -115,7 +115,7 @@ class FormationRulesTest {
 
     private Optional<String> obstacle() {
         return new FormationRules(true, false)
-                .obstacle(view, OWN, Membership.of(Set.of(id(1), id(2), id(3))))
+                .obstacle(view, OWN, Membership.of(Set.of(id(1), id(2), id(3))), false)
                 .map(FormationRules.Obstacle::reason);
     }
 

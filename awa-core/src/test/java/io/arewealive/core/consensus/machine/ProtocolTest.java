@@ -11,6 +11,7 @@ import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.base.wire.WireWriter;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
@@ -168,7 +169,7 @@ class ProtocolTest {
                 1_000,
                 37,
                 new TieBreakerPlace(4711),
-                new Platform(Optional.of("17.0.9"), OptionalLong.of(7)));
+                new Platform(Optional.of("17.0.9"), OptionalLong.of(7), Optional.of(QuorumSetting.MIXED)));
         var plain = new Message.PingReply(7, facts, Optional.of(new IncarnationHistory(List.of(1L, 2L))));
         var newer = new WireWriter().raw(MessageCodec.encode(plain).array()).text("something new");
 

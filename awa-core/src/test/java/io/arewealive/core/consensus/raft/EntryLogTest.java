@@ -24,7 +24,7 @@ class EntryLogTest {
             log.append(1, Entry.Kind.COMMAND, payload);
         }
 
-        log.compact(new SnapshotMeta(WRITTEN - 1, 1, alone), 100);
+        log.compact(new SnapshotMeta(WRITTEN - 1, 1, alone), 100, Long.MAX_VALUE);
 
         assertEquals(WRITTEN - 1 - kept, log.baseIndex());
         assertEquals(WRITTEN, log.lastIndex());

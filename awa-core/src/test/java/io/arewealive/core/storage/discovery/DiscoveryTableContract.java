@@ -4,9 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.LogAnswer;
+import io.arewealive.core.consensus.discovery.LogCodec;
+import io.arewealive.core.consensus.discovery.LogRequest;
 import io.arewealive.core.consensus.discovery.RowChange;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.LogBlock;
+import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.LogWrite;
+import io.arewealive.core.consensus.raft.SnapshotMeta;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +24,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -37,10 +47,10 @@ abstract class DiscoveryTableContract {
     abstract String createUser();
 
     private DiscoveryTable table() throws SQLException {
-        return new DiscoveryTable(database("awa"), cluster);
+        return new DiscoveryTable(database("awa"), cluster, true);
     }
 
-    private void execute(String... statements) throws SQLException {
+    final void execute(String... statements) throws SQLException {
         try (Connection connection = database("awa").getConnection();
                 Statement statement = connection.createStatement()) {
             for (String sql : statements) {
@@ -66,7 +76,53 @@ abstract class DiscoveryTableContract {
         assertEquals(
                 new DiscoveryAnswer.Listed(true, List.of(new DiscoveryRow("a", 1L << 59, "content"))),
                 table.change(List.of(put("a", 0, 1L << 59), RowChange.delete(row))));
-        assertEquals(List.of(), new DiscoveryTable(database("awa"), "other").list());
+        assertEquals(List.of(), new DiscoveryTable(database("awa"), "other", true).list());
+    }
+
+    @Test
+    void createsNoTableIfThatIsForbidden() throws SQLException {
+        execute("DROP TABLE IF EXISTS awa_discovery");
+
+        String refusal = assertThrows(SQLException.class, new DiscoveryTable(database("awa"), cluster, false)::list)
+                .getMessage();
+
+        assertTrue(refusal.endsWith(DiscoveryTable.CREATE_TABLE), refusal);
+    }
+
+    @Test
+    void keepsNamesApartThatDifferInCase() throws SQLException {
+        for (String name : List.of("a" + cluster, "A" + cluster)) {
+            assertEquals(
+                    name,
+                    new DiscoveryTable(database("awa"), name, true)
+                            .findOrInsert("cluster", () -> name)
+                            .content());
+        }
+    }
+
+    @Test
+    void writesReadsAndDiscardsBlocksOfManyRows() throws SQLException {
+        DiscoveryTable table = table();
+        table.list();
+        var first = new LogBlock.Key(9, 5);
+        var second = new LogBlock.Key(10, 5);
+        LogBlock large =
+                new LogBlock.SnapshotPart(LogBlock.Key.NONE, SnapshotMeta.EMPTY, 0, Bytes.owning(new byte[1_500_000]));
+        LogBlock small = new LogBlock.Entries(first, 1, 1, List.of());
+        LogHead head = LogHead.blank(5, UUID.randomUUID(), Epoch.FIRST, 10);
+        var write = new LogRequest.Write(new LogWrite(0, head, Map.of(first, large, second, small)));
+        var rival = new LogRequest.Write(new LogWrite(0, LogHead.blank(6, head.clusterId(), Epoch.FIRST, 0), Map.of()));
+
+        assertEquals(new LogAnswer.Done(true), table.execute(write));
+        assertEquals(new LogAnswer.Done(true), table.execute(write), "a repetition");
+        assertEquals(new LogAnswer.Done(false), table.execute(rival));
+        assertEquals(List.of(LogCodec.rowOf(head)), table.list());
+        assertEquals(new LogAnswer.Blocks(Map.of(first, large)), table.execute(new LogRequest.Read(first)));
+
+        assertEquals(new LogAnswer.Done(false), table.execute(new LogRequest.Discard(10)));
+        assertEquals(new LogAnswer.Blocks(Map.of()), table.execute(new LogRequest.Read(first)));
+        assertEquals(new LogAnswer.Done(true), table.execute(new LogRequest.Discard(10)));
+        assertEquals(new LogAnswer.Blocks(Map.of(second, small)), table.execute(new LogRequest.Read(second)));
     }
 
     @Test
@@ -101,13 +157,14 @@ abstract class DiscoveryTableContract {
         String page = Files.readString(Path.of("../docs/discovery.md"));
         String[] sql = page.split("```sql", -1)[1].split(";\\s*```", -1)[0].split(";", -1);
         execute("DROP TABLE IF EXISTS awa_discovery", createUser());
-        var table = new DiscoveryTable(database("app"), cluster);
+        var table = new DiscoveryTable(database("app"), cluster, true);
         String refusal = assertThrows(SQLException.class, table::list).getMessage();
         assertTrue(
                 refusal.matches(
                         "(?i)it can neither be read \\(.*awa_discovery.*\\) nor created \\(.+\\); create it .*"),
                 refusal);
-
+        assertTrue(refusal.endsWith(DiscoveryTable.CREATE_TABLE), refusal);
+        execute(sql);
         execute(sql);
 
         DiscoveryRow row = table.findOrInsert("a", () -> "first");
@@ -127,7 +184,8 @@ abstract class DiscoveryTableContract {
                             method.getName().equals("close") ? null : method.invoke(connection, arguments));
             table().list();
 
-            DiscoveryRow row = new DiscoveryTable(proxy(DataSource.class, (self, method, arguments) -> pooled), cluster)
+            DiscoveryRow row = new DiscoveryTable(
+                            proxy(DataSource.class, (self, method, arguments) -> pooled), cluster, true)
                     .findOrInsert("a", () -> "first");
 
             assertEquals(List.of(row), table().list());

@@ -1,10 +1,15 @@
 package io.arewealive.core.storage.discovery;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.arewealive.testkit.MySql;
 import io.arewealive.testkit.StartedDatabase;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,5 +30,17 @@ class MariaDbDiscoveryTableIT extends DiscoveryTableContract {
     String createUser() {
         // Without any right in the database, the user could not connect to it.
         return "BEGIN NOT ATOMIC CREATE USER app; GRANT SHOW VIEW ON awa.* TO app; END";
+    }
+
+    @Test
+    void refusesSecondSpellingUntilAnEarlierTableIsAltered() throws SQLException {
+        execute("DROP TABLE IF EXISTS awa_discovery", DiscoveryTable.CREATE_TABLE.replaceFirst("/\\*.*\\*/", ""));
+        new DiscoveryTable(database("awa"), "orders", true).findOrInsert("cluster", () -> "first");
+        var second = new DiscoveryTable(database("awa"), "Orders", true);
+
+        String refusal = assertThrows(SQLException.class, second::list).getMessage();
+        execute(refusal.substring(refusal.indexOf("ALTER")));
+
+        assertEquals(List.of(), second.list());
     }
 }

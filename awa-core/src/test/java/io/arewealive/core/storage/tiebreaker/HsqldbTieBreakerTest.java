@@ -55,7 +55,7 @@ class HsqldbTieBreakerTest {
             var source = new JDBCDataSource();
             source.setUrl(url);
             source.setUser("SA");
-            return TieBreakers.in(new DiscoveryTable(source, "orders"));
+            return TieBreakers.in(new DiscoveryTable(source, "orders", true));
         }
     }
 

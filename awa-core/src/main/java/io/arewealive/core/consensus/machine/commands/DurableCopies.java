@@ -36,7 +36,7 @@ final class DurableCopies {
         boolean isOnlyVoter = membership.voters().equals(Set.of(context.self())) && !membership.isJoint();
         int majority =
                 Math.max(majority(membership.voters()), membership.isJoint() ? majority(membership.outgoing()) : 0);
-        return isOnlyVoter ? 1 : Math.max(REQUIRED_COPIES, majority);
+        return isOnlyVoter ? 1 : Math.max(REQUIRED_COPIES, membership.usesDatabase() ? 0 : majority);
     }
 
     /** Returns whether there is no second copy yet, but one can be expected. */

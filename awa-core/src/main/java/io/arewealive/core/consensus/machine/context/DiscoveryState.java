@@ -1,14 +1,18 @@
 package io.arewealive.core.consensus.machine.context;
 
 import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.node.NodeId;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Optional;
 
 /** What follows from the discovery table. It imposes nothing on a node that uses none. */
 public final class DiscoveryState {
     private List<String> addresses = List.of();
-    private Predicate<NodeId> isGone = node -> false;
+    private DiscoveryView view = new DiscoveryView();
+    private Optional<String> logFailure = Optional.empty();
+    private boolean wantsReading;
+    private boolean worksElsewhere;
     private RaftPermission permission = RaftPermission.ALL;
     private boolean awaitsAddresses;
     private boolean monitorsAllNodes;
@@ -20,7 +24,7 @@ public final class DiscoveryState {
      */
     public void begin(DiscoverySetup setup, DiscoveryView view, boolean knowsNoAddress) {
         monitorsAllNodes = setup.recover();
-        isGone = view::isGone;
+        this.view = view;
         awaitsAddresses = knowsNoAddress;
     }
 
@@ -38,7 +42,58 @@ public final class DiscoveryState {
 
     /** Returns whether the table confirms that a node has stopped. */
     public boolean isGone(NodeId node) {
-        return isGone.test(node);
+        return view.isGone(node);
+    }
+
+    /** Returns whether a node has no row, as after a clean stop. */
+    public boolean isUnregistered(NodeId node) {
+        return view.isCurrent() && view.rowOf(node).isEmpty();
+    }
+
+    /** Returns whether the database had a log of the cluster when it was last read. */
+    public boolean hasLog() {
+        return view.hasLog();
+    }
+
+    /** Returns whether the latest requests have succeeded. */
+    public boolean isReached() {
+        return view.isCurrent() && logFailure.isEmpty();
+    }
+
+    /** Returns why the log in the database could not be accessed. */
+    public Optional<String> logFailure() {
+        return logFailure;
+    }
+
+    public void logAccessed(Optional<String> failure) {
+        logFailure = failure;
+    }
+
+    /** Returns whether the cluster has a leader that this node does not reach. */
+    public boolean worksElsewhere() {
+        return worksElsewhere;
+    }
+
+    /** Returns the node that the database has last voted for. */
+    public Optional<NodeId> lastLeader() {
+        return view.head().flatMap(LogHead::owner);
+    }
+
+    public void workFound(boolean isElsewhere) {
+        worksElsewhere = isElsewhere;
+    }
+
+    /** Requests that the table be read without the usual pause. */
+    public void readSoon() {
+        wantsReading = true;
+    }
+
+    public boolean wantsReading() {
+        return wantsReading;
+    }
+
+    public void readingBegun() {
+        wantsReading = false;
     }
 
     public RaftPermission permission() {

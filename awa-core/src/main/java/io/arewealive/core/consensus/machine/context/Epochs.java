@@ -77,11 +77,16 @@ public final class Epochs {
                                 Severity.WARNING,
                                 "formed " + which + " again as epoch "
                                         + cluster.epoch().number() + ", because its former nodes are gone; it "
-                                        + (context.raft().lastIndex() > 0
-                                                ? "continues with the data of this node"
-                                                : "begins without data")));
+                                        + describeData()));
         context.beginEpoch(cluster.epoch());
         conflictingNodes.clear();
+    }
+
+    private String describeData() {
+        if (context.discovery().hasLog()) {
+            return "continues with the newest data of this node and the database";
+        }
+        return context.raft().lastIndex() > 0 ? "continues with the data of this node" : "begins without data";
     }
 
     public void addProblems(List<Problem> found) {

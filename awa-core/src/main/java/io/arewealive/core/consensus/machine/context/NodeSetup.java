@@ -58,7 +58,10 @@ public record NodeSetup(
     }
 
     public Platform platform() {
-        return runsPackages ? new Platform(Platform.CURRENT.java(), OptionalLong.of(incarnation())) : Platform.CURRENT;
+        return new Platform(
+                Platform.CURRENT.java(),
+                runsPackages ? OptionalLong.of(incarnation()) : OptionalLong.empty(),
+                arrival.discovery().map(DiscoverySetup::quorum));
     }
 
     /** Returns the command that recovers this node without the other voters. */

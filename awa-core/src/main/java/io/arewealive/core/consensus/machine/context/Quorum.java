@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine.context;
 
 import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.node.NodeId;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Determines whether this node can reach enough voters for a decision. For status and messages only, never for decisions. */
 public final class Quorum {
@@ -26,10 +28,20 @@ public final class Quorum {
         return context.raft().quorum() && (!context.isLeader() || isReachable());
     }
 
-    /** Returns whether a majority of the voters is online, as observed by this node; during a change of voters, a majority of both sets. */
+    /** Returns whether enough voters are online, as observed by this node. The database does not count while it serves another leader. */
     public boolean isReachable() {
-        var membership = context.raft().deciders();
-        return isMajority(membership.voters()) && (!membership.isJoint() || isMajority(membership.outgoing()));
+        return context.raft()
+                .deciders()
+                .hasQuorum(id -> id.equals(Membership.DATABASE) ? isDatabaseAvailable() : context.isOnline(id));
+    }
+
+    /** The first leader of an epoch has yet to fill the database. */
+    private boolean isDatabaseAvailable() {
+        boolean isFirstLeader = !context.discovery().hasLog()
+                && context.raft().membership().allVoters().allMatch(context::isOnline);
+        return context.discovery().isReached()
+                && !context.discovery().worksElsewhere()
+                && (isFirstLeader || !context.raft().database().hasLostData());
     }
 
     private boolean isMajority(Set<NodeId> voters) {
@@ -79,6 +91,9 @@ public final class Quorum {
     /** Describes the voters that lack a majority. During a change of voters, these may be the previous ones. */
     private String describeMissing() {
         Membership membership = context.raft().membership();
+        if (membership.usesDatabase()) {
+            return describeMissingWithDatabase(membership);
+        }
         Set<NodeId> voters = membership.isJoint() && !isMajority(membership.outgoing())
                 ? membership.outgoing()
                 : membership.voters();
@@ -90,5 +105,27 @@ public final class Quorum {
                 .toList();
         return "no quorum: " + reachable.size() + " of " + voters.size() + " voters can be reached, "
                 + (voters.size() / 2 + 1) + " are needed; missing: " + String.join(", ", missing);
+    }
+
+    private String describeMissingWithDatabase(Membership membership) {
+        if (context.discovery().worksElsewhere()) {
+            return "no quorum on this node: other instances work with the database; missing: a connection to them";
+        }
+        String voters = membership
+                .allVoters()
+                .filter(id -> !context.isOnline(id))
+                .map(context::nameOf)
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (context.discovery().isReached() && context.raft().database().hasLostData()) {
+            return "no quorum: the database has lost data, as after a restore; missing: "
+                    + (voters.isEmpty() ? "an instance with that data" : voters);
+        }
+        if (context.discovery().isReached()) {
+            return "no quorum: the voters may have newer data than the database; missing: " + voters;
+        }
+        return membership.has(QuorumRule.DATABASE)
+                ? "no quorum: every decision needs the database; missing: the database"
+                : "no quorum: the database or all voters are needed; missing: the database, " + voters;
     }
 }

@@ -11,9 +11,13 @@ import io.arewealive.core.consensus.machine.context.DiscoverySetup;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
 import io.arewealive.core.consensus.machine.context.RaftPermission;
+import io.arewealive.core.consensus.machine.replication.LogRequests;
 import io.arewealive.core.consensus.machine.replication.Replication;
+import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.Message;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
@@ -21,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -31,7 +36,7 @@ public final class DatabaseDiscovery implements MachinePart {
     private static final int RENEWALS_PER_TIMEOUT = 5;
     private static final long POLL_NANOS = Duration.ofMillis(500).toNanos();
     private static final long CONFLICT_JITTER_NANOS = Duration.ofMillis(40).toNanos();
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final long MIN_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
 
     private final MachineContext context;
     private final DiscoverySetup setup;
@@ -41,21 +46,32 @@ public final class DatabaseDiscovery implements MachinePart {
     private final DiscoveryEntries entries;
     private final FormationRules rules;
     private final SelfFencing selfFencing;
+    private final LogTakeover takeover;
+    private final CopiedInstances copies;
     private Duration timeout;
     private Optional<Request> pending = Optional.empty();
     private Optional<ClusterEntry> claimed = Optional.empty();
+    private Optional<RecoveredState> claimedLog = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private Optional<FormationRules.Obstacle> obstacle = Optional.empty();
     private long lastRequest;
     private long nextNanos;
+    private long earliestNanos;
     private boolean wasSynced;
     private boolean isRegistered;
     private boolean isForming;
+    private long runningVoters;
+    private boolean isFailureLogged;
 
     private record Request(long number, long sentNanos, boolean writes) {}
 
+    /** @param enter makes this node a member of the cluster and the epoch of a head */
     public DatabaseDiscovery(
-            MachineContext context, DiscoverySetup setup, Replication replication, RandomGenerator random) {
+            MachineContext context,
+            DiscoverySetup setup,
+            Replication replication,
+            Consumer<LogHead> enter,
+            RandomGenerator random) {
         this.context = context;
         this.setup = setup;
         this.replication = replication;
@@ -63,8 +79,11 @@ public final class DatabaseDiscovery implements MachinePart {
         this.entries = new DiscoveryEntries(context, view, random);
         this.rules = new FormationRules(setup.recover(), !context.setup().join().isEmpty());
         this.selfFencing = new SelfFencing(context);
+        this.takeover = new LogTakeover(context, view, replication, enter);
+        this.copies = new CopiedInstances(context, view);
         this.timeout = setup.timeout().apply(Map.of());
         this.nextNanos = context.nanos();
+        this.earliestNanos = nextNanos;
         context.discovery()
                 .begin(
                         setup,
@@ -76,14 +95,20 @@ public final class DatabaseDiscovery implements MachinePart {
         timeout = setup.timeout().apply(clusterSettings);
     }
 
+    /** Returns whether a message is ignored: while this node writes the first state of a new epoch, or if its sender uses another database. */
+    public boolean rejects(NodeId from, Message message) {
+        return isForming || copies.rejects(from, message);
+    }
+
+    @Override
+    public void resetForEpoch() {
+        takeover.resetForEpoch();
+        dropClaim(); // the log that it was based on is gone
+    }
+
     /** Records a message from a node that belongs to a cluster. */
     public void heard(NodeId node) {
         view.heard(node, context.nanos());
-    }
-
-    /** Returns whether this node is writing the first state of a new epoch to its disk. It ignores other nodes meanwhile. */
-    public boolean isForming() {
-        return isForming;
     }
 
     /** The new epoch is on disk. Writing it may have taken so long that another one has begun, so this node registers again. */
@@ -95,7 +120,12 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     /** Restricts Raft as the table requires. Call before Raft processes the inputs of a step, because this process may have been paused. */
-    public void updatePermission() {
+    public void beginStep() {
+        updatePermission();
+        takeover.update();
+    }
+
+    private void updatePermission() {
         RaftPermission permission = isRegistered ? RaftPermission.ALL : RaftPermission.FOLLOW;
         Optional<Problem> fenced = fencing();
         if (fenced.isPresent()) {
@@ -112,6 +142,7 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     public void tick() {
+        logFailure();
         if (context.raft().quorum()) {
             view.clusterActive(context.nanos());
         }
@@ -119,10 +150,12 @@ public final class DatabaseDiscovery implements MachinePart {
             return;
         }
         if (pending.isPresent()) {
-            failed("it has not answered for " + Units.format(REQUEST_TIMEOUT));
+            failed("it has not answered for " + Units.format(LogRequests.TIMEOUT));
             return;
         }
         List<RowChange> changes = view.isCurrent() ? nextChanges() : List.of();
+        context.discovery().readingBegun();
+        earliestNanos = context.nanos() + MIN_PAUSE_NANOS;
         wasSynced = context.isSynced();
         pending = Optional.of(new Request(++lastRequest, context.nanos(), !changes.isEmpty()));
         context.emit(new Effect.QueryDiscovery(lastRequest, changes));
@@ -130,19 +163,26 @@ public final class DatabaseDiscovery implements MachinePart {
 
     @Override
     public long deadlineNanos() {
-        if (isForming || context.member().isLeaving()) {
+        if (isForming
+                || context.member().isExcluded()
+                || (context.member().isLeaving() && !context.raft().membership().usesDatabase())) {
             return Long.MAX_VALUE;
         }
-        return pending.map(request -> request.sentNanos() + REQUEST_TIMEOUT.toNanos())
-                .orElse(wasSynced == context.isSynced() ? nextNanos : context.nanos());
+        long due = context.discovery().wantsReading() ? Math.min(nextNanos, earliestNanos) : nextNanos;
+        return pending.map(request -> request.sentNanos() + LogRequests.TIMEOUT.toNanos())
+                .orElse(wasSynced == context.isSynced() ? due : context.nanos());
     }
 
     private List<RowChange> nextChanges() {
         entries.updateMembership();
         InstanceEntry own = entries.own(timeout);
+        boolean usesDatabase = view.hasLog() || (context.raft().membership().usesDatabase() && !takeover.isAhead());
+        if (usesDatabase) {
+            awaitElection();
+        }
         obstacle = context.raft().quorum()
                 ? Optional.empty()
-                : rules.obstacle(view, own, context.raft().membership());
+                : rules.obstacle(view, own, context.raft().membership(), usesDatabase);
         boolean isTableCurrent = !context.member().inCluster()
                 || (!entries.isForeign()
                         && view.cluster()
@@ -151,11 +191,24 @@ public final class DatabaseDiscovery implements MachinePart {
         if (context.raft().quorum()
                 || obstacle.isPresent()
                 || !isTableCurrent
-                || context.member().disk() != DiskState.WORKS) {
+                || context.member().disk() != DiskState.WORKS
+                || context.member().isLeaving()
+                || !takeover.prepareEpoch()) {
             return entries.renewal(own);
         }
         claimed = Optional.of(entries.nextCluster());
+        claimedLog = takeover.logForEpoch();
         return entries.claim(claimed.get(), timeout);
+    }
+
+    /** A voter that has just returned, or a disk that works again, probably makes a new epoch unnecessary. */
+    private void awaitElection() {
+        long running =
+                context.raft().membership().allVoters().filter(view::isRenewed).count();
+        if (running > runningVoters || context.member().disk() != DiskState.WORKS) {
+            view.clusterActive(context.nanos());
+        }
+        runningVoters = running;
     }
 
     public void answered(long number, DiscoveryAnswer answer) {
@@ -169,6 +222,9 @@ public final class DatabaseDiscovery implements MachinePart {
             failed(((DiscoveryAnswer.Failed) answer).reason());
         }
         updatePermission();
+        if (!isForming) {
+            takeover.tableRead(request.get().sentNanos(), isRegistered && !entries.isForeign());
+        }
     }
 
     private void listed(Request request, DiscoveryAnswer.Listed listed) {
@@ -180,6 +236,7 @@ public final class DatabaseDiscovery implements MachinePart {
             return;
         }
         pending = Optional.empty();
+        copies.tableRead(request.sentNanos());
         if (request.writes() && listed.applied()) {
             renewed(request);
             nextNanos = now + (context.isSynced() ? timeout.toNanos() / RENEWALS_PER_TIMEOUT : POLL_NANOS);
@@ -191,9 +248,16 @@ public final class DatabaseDiscovery implements MachinePart {
                 && !entries.isForeign()) { // also if the answer to the claim was lost
             isForming = true;
             replication.pause();
-            context.emit(new Effect.FormCluster(claimed.get()));
-            claimed = Optional.empty();
+            context.emit(new Effect.FormCluster(claimed.get(), setup.quorum().ruleFor(1), claimedLog));
+            dropClaim();
+        } else if (context.isSynced() && claimedLog.isPresent()) {
+            dropClaim(); // if it still arrives, the cluster is formed once more
         }
+    }
+
+    private void dropClaim() {
+        claimed = Optional.empty();
+        claimedLog = Optional.empty();
     }
 
     private void renewed(Request request) {
@@ -201,7 +265,7 @@ public final class DatabaseDiscovery implements MachinePart {
         selfFencing.renewed(request.sentNanos(), view);
         if (failure.isPresent()) {
             failure = Optional.empty();
-            context.emit(new Effect.LogLine(Severity.INFO, "the table awa_discovery can be used again"));
+
             context.changes().changedNow();
         }
         List<String> addresses = view.instances()
@@ -215,13 +279,27 @@ public final class DatabaseDiscovery implements MachinePart {
 
     private void failed(String reason) {
         if (failure.isEmpty()) {
-            log(unavailable(reason));
+
             context.changes().changedNow();
         }
         failure = Optional.of(reason);
         pending = Optional.empty();
         view.readFailed();
         nextNanos = context.nanos() + 2 * POLL_NANOS;
+    }
+
+    private Optional<Problem> failureProblem() {
+        return failure.or(context.discovery()::logFailure).map(this::unavailable);
+    }
+
+    private void logFailure() {
+        Optional<Problem> problem = failureProblem();
+        if (problem.isPresent() != isFailureLogged) {
+            isFailureLogged = problem.isPresent();
+            problem.ifPresentOrElse(
+                    this::log,
+                    () -> context.emit(new Effect.LogLine(Severity.INFO, "the table awa_discovery can be used again")));
+        }
     }
 
     private void log(Problem problem) {
@@ -231,7 +309,7 @@ public final class DatabaseDiscovery implements MachinePart {
     /** Returns what operators should know: why this node is fenced, cannot use the table, or does not form the cluster. */
     public Optional<Problem> problem() {
         return fencing()
-                .or(() -> failure.map(this::unavailable))
+                .or(this::failureProblem)
                 .or(() -> obstacle.filter(unused -> !context.raft().quorum())
                         .map(waiting ->
                                 problem(Severity.WARNING, waiting.reason(), waiting.remedy() + loopbackHint())));
@@ -253,7 +331,10 @@ public final class DatabaseDiscovery implements MachinePart {
         if (entries.isSuperseded()) {
             return fenced(Severity.WARNING, "the cluster is continuing in a new epoch", "it joins that automatically");
         }
-        return setup.recover() && context.member().inCluster() && selfFencing.isRequired(timeout)
+        return setup.recover()
+                        && context.member().inCluster()
+                        && !context.raft().membership().isOpen()
+                        && selfFencing.isRequired(timeout)
                 ? fenced(
                         Severity.CRITICAL,
                         "it reaches neither the database nor all other nodes, which may continue without it (awa.discovery.recover)",
@@ -269,7 +350,9 @@ public final class DatabaseDiscovery implements MachinePart {
         return problem(
                 Severity.WARNING,
                 "the table awa_discovery cannot be used: " + reason,
-                "fix the cause; until then a running cluster continues, but new instances cannot join");
+                context.raft().membership().usesDatabase()
+                        ? "fix the cause; until then work needs two or more voters that all answer, and new instances cannot join"
+                        : "fix the cause; until then a running cluster continues, but new instances cannot join");
     }
 
     private static Problem problem(Severity severity, String message, String remedy) {

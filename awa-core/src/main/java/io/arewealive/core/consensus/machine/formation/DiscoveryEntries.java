@@ -5,11 +5,16 @@ import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.discovery.LogCodec;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.QuorumChoice;
 import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.state.FencingTokens;
+import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
@@ -23,8 +28,6 @@ import java.util.random.RandomGenerator;
 
 /** Determines what this node writes to the discovery table. Called from the node's loop only. */
 final class DiscoveryEntries {
-    /** The column has 18 decimal digits. Revisions are random, so that a row that was deleted and inserted again has a new one. */
-    private static final long MAX_REVISION = 1L << 59;
 
     private final MachineContext context;
     private final DiscoveryView view;
@@ -70,7 +73,7 @@ final class DiscoveryEntries {
 
     /** Returns the current entry of this node. */
     InstanceEntry own(Duration timeout) {
-        boolean hasData = context.raft().lastIndex() > 0 && !isForeign();
+        boolean hasData = context.raft().lastIndex() > 0 && !isForeign() && !isDispensable();
         return entry(
                 timeout,
                 hasData && !isSuperseded() && context.raft().quorum(),
@@ -81,6 +84,17 @@ final class DiscoveryEntries {
                                 context.raft().commit(),
                                 context.raft().lastIndex())
                         : InstanceEntry.Progress.NONE);
+    }
+
+    /** A node that cannot write does not form the cluster, so others must not wait for it if the database has its data, or its log has stopped. */
+    private boolean isDispensable() {
+        DiskState disk = context.member().disk();
+        return disk != DiskState.WORKS
+                && view.head()
+                        .filter(LogHead::holdsLog)
+                        .filter(head -> disk == DiskState.FAILED
+                                || head.log().lastIndex() >= context.raft().commit())
+                        .isPresent();
     }
 
     private InstanceEntry entry(Duration timeout, boolean quorum, InstanceEntry.Progress progress) {
@@ -98,6 +112,7 @@ final class DiscoveryEntries {
      */
     List<RowChange> renewal(InstanceEntry own) {
         List<RowChange> changes = new ArrayList<>(List.of(put(own)));
+        view.lostKeys().ifPresent(keys -> changes.add(RowChange.put(RowChange.ABSENT, keys)));
         if (own.hasData()) {
             ClusterEntry cluster = own.quorum() ? currentCluster().withStop(OptionalLong.empty()) : currentCluster();
             if (view.rowOf(own.node()).isEmpty() || !view.cluster().equals(Optional.of(cluster))) {
@@ -144,6 +159,19 @@ final class DiscoveryEntries {
     List<RowChange> claim(ClusterEntry next, Duration timeout) {
         List<RowChange> changes = new ArrayList<>(deleteGone(node -> true));
         changes.add(put(next));
+        LogHead head = view.headOf(view.cluster().orElse(next));
+        if (head.revision() != RowChange.ABSENT || QuorumChoice.own(context) != QuorumSetting.INSTANCES) {
+            // This ends the vote of the database in the former epoch. Its log stays until this node has replaced it.
+            var claimed = new LogHead(
+                    LogHead.newRevision(random),
+                    next.clusterId(),
+                    next.epoch(),
+                    0,
+                    Optional.empty(),
+                    head.lastBlock(),
+                    head.log());
+            changes.add(RowChange.put(head.revision(), LogCodec.rowOf(claimed)));
+        }
         changes.add(
                 put(entry(timeout, true, new InstanceEntry.Progress(next.epoch().number(), true, 0, 0))));
         return changes;
@@ -170,6 +198,6 @@ final class DiscoveryEntries {
     }
 
     private RowChange put(String key, long expectedRevision, String content) {
-        return RowChange.put(expectedRevision, new DiscoveryRow(key, random.nextLong(1, MAX_REVISION), content));
+        return RowChange.put(expectedRevision, new DiscoveryRow(key, LogHead.newRevision(random), content));
     }
 }

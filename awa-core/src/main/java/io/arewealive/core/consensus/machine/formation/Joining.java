@@ -45,6 +45,7 @@ final class Joining {
     private long lastReachedNanos;
     private Optional<String> obstacle = Optional.empty();
     private boolean adopting;
+    private boolean needsRow;
 
     Joining(MachineContext context, RandomGenerator random) {
         this.context = context;
@@ -99,7 +100,7 @@ final class Joining {
     }
 
     void tick() {
-        if (context.member().inCluster() || adopting || nextNanos - context.nanos() > 0) {
+        if (deadlineNanos() > context.nanos()) {
             return;
         }
         nextNanos = context.nanos() + ATTEMPT_NANOS;
@@ -119,11 +120,12 @@ final class Joining {
         if (candidates.isEmpty()) {
             nextNanos = context.nanos() + (outsideView.isEmpty() ? ATTEMPT_NANOS : RETRY_NANOS);
         } else {
+            needsRow |= context.discovery().hasLog();
             askedNode = Optional.of(candidates.remove(candidates.size() - 1));
             context.send(
                     askedNode.get(),
                     new Message.Join(
-                            context.setup().self(), context.setup().arrival().replace()));
+                            context.setup().self(), context.setup().arrival().replace(), needsRow));
         }
     }
 
@@ -156,7 +158,9 @@ final class Joining {
     }
 
     long deadlineNanos() {
-        return context.member().inCluster() || adopting ? Long.MAX_VALUE : nextNanos;
+        return context.member().inCluster() || adopting || context.discovery().awaitsAddresses()
+                ? Long.MAX_VALUE
+                : nextNanos;
     }
 
     /** Like {@code Collections.shuffle}, which accepts a {@code RandomGenerator} only in later Java versions. */

@@ -2,6 +2,8 @@ package io.arewealive.core.consensus.machine.leases;
 
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.step.LeaseMessage;
 import io.arewealive.node.NodeId;
 import java.util.HashMap;
@@ -54,8 +56,11 @@ public final class LeaderSilences {
         long now = context.nanos();
         long own = now - context.raft().lastReplicationNanos();
         Map<NodeId, Long> heard = areOf(context.raft().term()) ? heardNanos : Map.of();
+        // Under the wheel, a keep-alive needs all voters. Otherwise the database has confirmed it at an unknown time.
+        long ofDatabase = context.raft().membership().has(QuorumRule.DATABASE) ? 0 : own;
+        Map<NodeId, Long> known = Map.of(context.self(), own, Membership.DATABASE, ofDatabase);
         long ofQuorum = context.raft()
-                .reachedByQuorum(voter -> voter.equals(context.self()) ? own : now - heard.getOrDefault(voter, now));
+                .reachedByQuorum(voter -> known.getOrDefault(voter, now - heard.getOrDefault(voter, now)));
         return now - Math.max(0, Math.min(own, ofQuorum));
     }
 }

@@ -4,6 +4,7 @@ import io.arewealive.core.consensus.keyvalue.KvState.Term;
 import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
+import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.state.ClusterState.Applied;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.LeaseMessage;
@@ -59,6 +60,7 @@ public final class LeaseExpiry implements MachinePart {
     private final TreeSet<Due> byTime =
             new TreeSet<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::lease));
     private boolean isLeader;
+    private long appliedIndex;
     /** When a leader last had a quorum, as far as this node knows. */
     private OptionalLong lastQuorumNanos = OptionalLong.empty();
 
@@ -71,6 +73,7 @@ public final class LeaseExpiry implements MachinePart {
 
     /** Restarts the time of leases that an applied command has granted or renewed. */
     public void applied(Applied applied) {
+        appliedIndex = applied.index();
         applied.leases().forEach(this::startTimer);
         applied.leases().forEach(locks::applied);
         if (byLease.size() > 2 * context.state().kv().totals().leases() + MAX_ENDED) {
@@ -90,9 +93,16 @@ public final class LeaseExpiry implements MachinePart {
         context.state().kv().term(lease).ifPresentOrElse(this::startTimer, () -> cancel(lease));
     }
 
+    /** A new instance that has waited for the silence of the database need not wait that long again. */
     private void startTimer(Term term) {
         long now = context.nanos();
-        schedule(new Due(now + durationNanos(term), term.lease(), term.renewals(), now, false));
+        long from = context.raft()
+                .database()
+                .silence()
+                .filter(silence -> !context.member().isCaughtUp() && appliedIndex <= silence.lastIndex())
+                .map(RaftView.Silence::sinceNanos)
+                .orElse(now);
+        schedule(new Due(from + durationNanos(term), term.lease(), term.renewals(), now, false));
     }
 
     private static long durationNanos(Term term) {

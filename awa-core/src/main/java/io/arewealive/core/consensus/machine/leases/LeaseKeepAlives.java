@@ -161,11 +161,16 @@ public final class LeaseKeepAlives implements MachinePart {
     public boolean readEnded(long token, boolean isConfirmed) {
         Requester requester = unconfirmed.remove(token);
         if (requester != null) {
-            reply(
-                    requester,
-                    isConfirmed && !context.raft().isAlone()); // the other node of the pair would not know of it
+            reply(requester, isConfirmed && !bypassesSuccessor());
         }
         return requester != null;
+    }
+
+    /** Returns whether a voter that has not confirmed a keep-alive could become the leader, and then rely on its own silence. */
+    private boolean bypassesSuccessor() {
+        return context.raft().isAlone()
+                || (context.raft().database().isNeeded()
+                        && !context.raft().membership().isOpen());
     }
 
     private void reply(Requester requester, boolean isConfirmed) {

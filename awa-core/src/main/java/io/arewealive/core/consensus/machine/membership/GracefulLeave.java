@@ -1,11 +1,13 @@
 package io.arewealive.core.consensus.machine.membership;
 
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
 import io.arewealive.core.consensus.machine.context.Quorum;
 import io.arewealive.core.consensus.machine.context.Roles;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftInput;
+import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.node.NodeId;
@@ -38,12 +40,18 @@ public final class GracefulLeave implements MachinePart {
     private long nextNanos;
     private OptionalLong announcedNanos = OptionalLong.empty();
     private boolean active;
+    private Optional<NodeId> notifiedLeader = Optional.empty();
     private boolean done;
 
     public GracefulLeave(MachineContext context, LeaderDuties duties, Quorum quorum) {
         this.context = context;
         this.duties = duties;
         this.quorum = quorum;
+    }
+
+    /** Returns how long a node waits at most. With the database in the quorum, it may have to succeed a lost leader first. */
+    public static Duration timeout(Optional<QuorumSetting> quorum) {
+        return Duration.ofMillis(quorum.orElse(QuorumSetting.INSTANCES) == QuorumSetting.INSTANCES ? 1_500 : 3_000);
     }
 
     public void begin(long requestToken, long timeoutNanos) {
@@ -58,11 +66,13 @@ public final class GracefulLeave implements MachinePart {
         if (!active || done) {
             return;
         }
+        boolean usesDatabase = context.raft().membership().usesDatabase();
         boolean isReplaced = !context.raft().membership().isVoter(context.self()) && isAcknowledged();
-        boolean isIsolated = context.liveness().in(NodeState.ONLINE).isEmpty() || !quorum.isReachable();
+        boolean isIsolated =
+                (context.liveness().in(NodeState.ONLINE).isEmpty() && !usesDatabase) || !quorum.isReachable();
         if (!context.member().inCluster()
                 || isReplaced
-                || remainsVoter()
+                || (usesDatabase ? isLastNode() || isPairWithoutDatabase() : remainsVoter())
                 || isIsolated
                 || deadlineNanos - context.nanos() <= 0) {
             done = true;
@@ -70,7 +80,8 @@ public final class GracefulLeave implements MachinePart {
             context.outbox().toRaft(new RaftInput.Stopping());
             announceLeft();
             context.emit(new Effect.LeaveDone(token));
-        } else if (nextNanos - context.nanos() <= 0) {
+        } else if (nextNanos - context.nanos() <= 0 || (usesDatabase && !notifiedLeader.equals(context.leader()))) {
+            notifiedLeader = context.leader();
             nextNanos = context.nanos() + REPEAT_NANOS;
             if (context.isLeader()) {
                 duties.leaving(context.self(), context.setup().incarnation());
@@ -100,13 +111,29 @@ public final class GracefulLeave implements MachinePart {
                 && (context.isLeader() ? !othersVote : context.leader().isPresent());
     }
 
+    /** Returns whether no node stays, and any later one can continue with the database. */
+    private boolean isLastNode() {
+        RaftView raft = context.raft();
+        boolean isLast = context.isLeader()
+                ? raft.membership().voters().size() == 1 && !duties.hasSuccessor()
+                : context.liveness().in(NodeState.ONLINE).isEmpty();
+        return isLast && raft.membership().isOpen() && raft.isSettled();
+    }
+
+    /** The other voter could not continue alone before the database is back, and then needs no change of the voters. */
+    private boolean isPairWithoutDatabase() {
+        return !context.discovery().isReached()
+                && context.liveness().in(NodeState.ONLINE).size() < 2;
+    }
+
     /** Warns if the remaining nodes cannot decide anything without this one. */
     private void warn() {
         Set<NodeId> voters = context.raft().membership().voters();
         Set<NodeId> online = context.liveness().in(NodeState.ONLINE);
         long left = voters.stream().filter(online::contains).count();
-        if (voters.size() == 2 && context.member().tieBreaker().isReached()) {
-            return; // the other node continues alone
+        if (context.raft().membership().usesDatabase()
+                || (voters.size() == 2 && context.member().tieBreaker().isReached())) {
+            return; // another node continues alone
         }
         boolean endsQuorum = voters.contains(context.self()) && quorum.isReachable() && left <= voters.size() / 2;
         if (endsQuorum && !online.isEmpty()) {

@@ -8,9 +8,11 @@ import io.arewealive.core.consensus.machine.context.MachinePart;
 import io.arewealive.core.consensus.machine.context.Roles;
 import io.arewealive.core.consensus.machine.ring.FailureConfirmation;
 import io.arewealive.core.consensus.nodetable.TableEdit;
+import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.FencingTokens;
 import io.arewealive.core.consensus.state.NodeConditions.NodeCondition;
 import io.arewealive.core.consensus.state.NodeProgress;
 import io.arewealive.node.Lifetime;
@@ -62,6 +64,7 @@ public final class LeaderDuties implements MachinePart {
     private long voterChangesPausedUntilNanos;
     private long voterChangeToken;
     private boolean isVoterChangePending;
+    private boolean awaitsDatabase;
     private long nextTransferNanos;
     private long nextProgressNanos;
 
@@ -98,6 +101,41 @@ public final class LeaderDuties implements MachinePart {
     public void leaving(NodeId node, long incarnation) {
         leaving.put(node, new Leave(incarnation, context.nanos()));
         nextNanos = context.nanos();
+    }
+
+    /** Returns whether a running node that may vote has not announced its stop. */
+    boolean hasSuccessor() {
+        return context.state().table().view().nodes().stream()
+                .anyMatch(node -> node.votes().mayVote()
+                        && context.liveness().isOnline(node.id())
+                        && !leaving.containsKey(node.id()));
+    }
+
+    /** A leader that has followed no other may have its log from a restored database. Call before any command of a new leader. */
+    public void raiseTokens() {
+        if (context.isLeader()
+                && context.raft().membership().usesDatabase()
+                && !context.member().isCaughtUp()
+                && context.discovery().hasLog()) {
+            submit(new Command.RaiseTokens(FencingTokens.floorAt(context.wallMillis())));
+        }
+    }
+
+    /** Repeats a change of the voters that Raft accepts only just after an answer of the database. */
+    public void databaseAnswered() {
+        if (awaitsDatabase) {
+            awaitsDatabase = false;
+            voterChangesPausedUntilNanos = context.nanos();
+            runSoon();
+        }
+    }
+
+    /** With the database, a further change follows without a pause, because several nodes may be stopping. */
+    public void votersApplied() {
+        if (context.raft().membership().usesDatabase()) {
+            voterChangesPausedUntilNanos = context.nanos();
+            runSoon();
+        }
     }
 
     /** Runs the duties in the next step because something has changed. */
@@ -244,12 +282,23 @@ public final class LeaderDuties implements MachinePart {
             case ONLINE, OFFLINE, LEFT ->
                 Optional.of(new Command.FailureDecision(node.id(), peer.state(), peer.reason()));
             case SUSPECT -> Optional.empty();
-            case UNKNOWN ->
-                node.claimed() && isSilentTooLong(node.id())
-                        ? Optional.of(
-                                new Command.FailureDecision(node.id(), NodeState.OFFLINE, "not heard by the leader"))
-                        : Optional.empty();
+            case UNKNOWN -> node.claimed() ? decideUnheard(node) : Optional.empty();
         };
+    }
+
+    /** A leader that has loaded the log from the database has not seen its predecessors stop, and may need the name of one. */
+    private Optional<Command.FailureDecision> decideUnheard(Node node) {
+        boolean isSuccessor = context.raft().membership().isOpen() && !context.isInTable();
+        if (isSuccessor
+                && node.lifetime() == Lifetime.EPHEMERAL
+                && context.discovery().isUnregistered(node.id())) {
+            return Optional.of(new Command.FailureDecision(node.id(), NodeState.LEFT, ""));
+        }
+        return isSilentTooLong(node.id())
+                        || (isSuccessor
+                                && node.name().equals(context.setup().self().name()))
+                ? Optional.of(new Command.FailureDecision(node.id(), NodeState.OFFLINE, "not heard by the leader"))
+                : Optional.empty();
     }
 
     /** Returns whether a node has not been heard for too long since this leader learned of it. A node that has just joined is heard shortly. */
@@ -277,10 +326,12 @@ public final class LeaderDuties implements MachinePart {
                 .ifPresent(this::changeVoters);
     }
 
-    private void changeVoters(Set<NodeId> wanted) {
-        assert wanted.size() % 2 == 1 || wanted.size() == 2 : "an even number of voters";
+    private void changeVoters(Membership next) {
+        Set<NodeId> wanted = next.voters();
+        assert next.usesDatabase() || wanted.size() % 2 == 1 || wanted.size() == 2 : "an even number of voters";
         voterChangesPausedUntilNanos = context.nanos() + VOTER_CHANGE_PAUSE_NANOS;
-        if (!wanted.contains(context.self())) {
+        awaitsDatabase = next.usesDatabase();
+        if (!wanted.contains(context.self()) && !next.usesDatabase()) {
             Set<NodeId> successors = new HashSet<>(context.raft().membership().voters());
             successors.retainAll(wanted);
             Optional<NodeId> successor = mostCaughtUp(successors);
@@ -292,7 +343,7 @@ public final class LeaderDuties implements MachinePart {
         isVoterChangePending = true;
         voterChangeToken--;
         replicateTime();
-        context.outbox().toRaft(new RaftInput.ChangeVoters(voterChangeToken, wanted));
+        context.outbox().toRaft(new RaftInput.ChangeVoters(voterChangeToken, wanted, next.rule()));
     }
 
     /** Adds a command without effect, because entries that change the voters contain no time: their events use the time of the preceding command. */
@@ -317,7 +368,8 @@ public final class LeaderDuties implements MachinePart {
      * transfers the leadership to a full node that has caught up.
      */
     private void transferLeadership() {
-        boolean stops = leaving.containsKey(context.self());
+        boolean stops = leaving.containsKey(context.self())
+                && !context.raft().membership().usesDatabase();
         boolean settled = !isVoterChangePending && !context.raft().membership().isJoint();
         if (!(stops || context.setup().self().witness()) || !settled || nextTransferNanos - context.nanos() > 0) {
             return;

@@ -1,10 +1,13 @@
 package io.arewealive.core.consensus.machine.membership;
 
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
+import io.arewealive.core.consensus.machine.context.QuorumChoice;
 import io.arewealive.core.consensus.machine.context.RaftPermission;
 import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.DiskState;
@@ -173,8 +176,15 @@ public final class TwoNodeQuorum implements MachinePart {
         lastReadNanos = context.nanos() - IDLE_INTERVAL_NANOS;
     }
 
+    private boolean isUsed() {
+        return context.member().tieBreaker().isGiven()
+                && context.member().inCluster()
+                && context.raft().membership().has(QuorumRule.MAJORITY)
+                && (context.raft().lastIndex() > 0 || QuorumChoice.own(context) == QuorumSetting.INSTANCES);
+    }
+
     public void tick() {
-        if (!context.member().tieBreaker().isGiven() || !context.member().inCluster()) {
+        if (!isUsed() && soloRight.isEmpty()) {
             return;
         }
         if (!membership.equals(context.raft().membership())) {
@@ -220,7 +230,10 @@ public final class TwoNodeQuorum implements MachinePart {
     /** Returns the other voter if there are exactly two. During a change of voters, returns it if the record applies to one of the two sets. */
     private Optional<NodeId> other() {
         Membership current = context.raft().membership();
-        for (Set<NodeId> voters : List.of(current.voters(), current.outgoing())) {
+        for (Membership each : List.of(
+                Membership.of(current.voters(), current.rule()),
+                Membership.of(current.outgoing(), current.outgoingRule()))) {
+            Set<NodeId> voters = each.usesDatabase() ? Set.of() : each.voters();
             boolean isMeant =
                     !current.isJoint() || record.filter(it -> it.isOf(voters)).isPresent();
             if (voters.size() == 2 && voters.contains(context.self()) && isMeant) {
@@ -397,7 +410,7 @@ public final class TwoNodeQuorum implements MachinePart {
 
     /** Returns a problem of the tie-breaker that operators should know about. It is reported in advance, while everything still works. */
     public Optional<Problem> problem() {
-        if (!context.member().tieBreaker().isGiven()) {
+        if (!isUsed()) {
             return Optional.empty();
         }
         Optional<NodeId> other = other();
@@ -478,7 +491,7 @@ public final class TwoNodeQuorum implements MachinePart {
 
     @Override
     public long deadlineNanos() {
-        if (!context.member().tieBreaker().isGiven() || !context.member().inCluster()) {
+        if (!isUsed()) {
             return Long.MAX_VALUE;
         }
         return pendingRequest.map(it -> it.atNanos() + TIMEOUT_NANOS).orElseGet(this::nextReadNanos);

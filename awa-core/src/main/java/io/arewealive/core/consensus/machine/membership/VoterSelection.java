@@ -1,7 +1,11 @@
 package io.arewealive.core.consensus.machine.membership;
 
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.QuorumChoice;
 import io.arewealive.core.consensus.machine.context.Roles;
+import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.node.Node;
@@ -18,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Selects the voters, on the leader: an odd number of nodes up to the maximum, as many as have caught up; or two nodes with a tie-breaker outside
+ * Selects the voters, on the leader. If majorities decide: an odd number of nodes up to the maximum, as many as have caught up; or two nodes with a tie-breaker outside
  * of the cluster ({@link TwoNodeQuorum}).
  *
  * <ul>
@@ -57,11 +61,68 @@ final class VoterSelection {
      *
      * @param lagAllowed how many entries a new voter may be behind the end of the log
      */
-    Optional<Set<NodeId>> select(Set<NodeId> leaving, int max, int lagAllowed) {
+    Optional<Membership> select(Set<NodeId> leaving, int max, int lagAllowed) {
+        RaftView raft = context.raft();
+        Membership current = raft.membership();
+        updateAbsences(current.voters());
+        List<NodeId> candidates = findCandidates(current.voters(), leaving, lagAllowed);
+        QuorumSetting setting = QuorumChoice.agreed(context);
+        boolean canChangeOver = setting != QuorumSetting.INSTANCES
+                && raft.database().hasLog()
+                && !raft.database().isLate()
+                && !raft.isAlone();
+        if (!current.usesDatabase() && !canChangeOver) {
+            return selectMajority(candidates, leaving, max).map(Membership::of);
+        }
+        // Without the database, a single voter would stop all writes, even if the others return.
+        return Optional.of(selectWithDatabase(setting, candidates, leaving, max))
+                .filter(next -> raft.isSettled() && !next.voters().isEmpty() && !next.equals(current))
+                .filter(next -> !next.isOpen()
+                        || current.isOpen()
+                        || (raft.database().hasLog() && !raft.database().isLate()));
+    }
+
+    /**
+     * With the database, all nodes that work vote, up to the maximum. A silent voter is removed soon, because only all voters together can
+     * continue without the database. A leader that stops lets the database alone decide, since its successors may be stopping, too.
+     */
+    private Membership selectWithDatabase(
+            QuorumSetting setting, List<NodeId> candidates, Set<NodeId> leaving, int max) {
+        Membership current = context.raft().membership();
+        long patience = current.rule() == QuorumRule.WHEEL
+                ? context.tuning().raft().electionMin().toNanos()
+                : 0;
+        Set<NodeId> wanted = new TreeSet<>(current.voters());
+        wanted.removeIf(id -> !mayVote(id)
+                || leaving.contains(id)
+                || (awaySince.containsKey(id) && context.nanos() - awaySince.get(id) >= patience));
+        if (candidates.remove(context.self())) {
+            wanted.add(context.self());
+        }
+        candidates.removeIf(id -> !QuorumChoice.wantsDatabase(context, id).orElse(false)
+                || context.discovery().isUnregistered(id));
+        while (wanted.size() < max && !candidates.isEmpty()) {
+            wanted.add(candidates.remove(0));
+        }
+        replaceWitnesses(wanted, candidates);
+        preferAdded(wanted, candidates);
+        shrinkTo(wanted, setting == QuorumSetting.INSTANCES ? odd(Math.min(max, wanted.size())) : max);
+        boolean stops = leaving.contains(context.self());
+        if (wanted.isEmpty() && stops) {
+            wanted.add(context.self());
+        }
+        return Membership.of(
+                wanted,
+                stops
+                                && setting != QuorumSetting.INSTANCES
+                                && !context.raft().database().isLate()
+                        ? QuorumRule.DATABASE
+                        : setting.ruleFor(wanted.size()));
+    }
+
+    private Optional<Set<NodeId>> selectMajority(List<NodeId> candidates, Set<NodeId> leaving, int max) {
         RaftView raft = context.raft();
         Set<NodeId> now = raft.membership().voters();
-        updateAbsences(now);
-        List<NodeId> candidates = findCandidates(now, leaving, lagAllowed);
         if (now.size() == 2 && !awaySince.isEmpty() && !candidates.isEmpty()) {
             // The absent node goes first. In a single change, the new one could get the longer log, with which neither
             // can be elected.

@@ -202,6 +202,10 @@ public final class StatusPolling implements MachinePart {
                     .filter(node -> !context.isOnline(node))
                     .toList();
             searchTurns.take(silent, 1).forEach(this::ask);
+            context.discovery()
+                    .lastLeader()
+                    .filter(leader -> context.discovery().worksElsewhere())
+                    .ifPresent(this::ask);
         }
     }
 

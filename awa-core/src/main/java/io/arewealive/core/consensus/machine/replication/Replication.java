@@ -62,6 +62,7 @@ public final class Replication implements MachinePart {
     private Membership appliedMembership;
     private final SnapshotSchedule snapshotSchedule;
     private final DiskStallDetector diskStallDetector;
+    private final LogRequests logRequests;
     private long trimmableIndex;
 
     /** The parts of the machine that are notified of the log's effects. */
@@ -89,6 +90,7 @@ public final class Replication implements MachinePart {
         this.routing = parts.routing();
         this.snapshotSchedule = new SnapshotSchedule(context);
         this.diskStallDetector = new DiskStallDetector(context);
+        this.logRequests = new LogRequests(context);
         this.raft = raft;
         this.appliedMembership = recovered.snapshot().membership();
         begin(raft, recovered);
@@ -110,6 +112,8 @@ public final class Replication implements MachinePart {
         raft = machine;
         diskStallDetector.begin();
         context.raftReplaced(machine.view());
+        context.outbox().takeRaftInputs(); // they are meant for the former machine
+
         replayThrough = 0;
         appliedMembership = context.raft().membership();
         snapshotSchedule.begin(0);
@@ -126,8 +130,17 @@ public final class Replication implements MachinePart {
         waitingForLog = true;
     }
 
+    public boolean isPaused() {
+        return waitingForLog;
+    }
+
+    public LogRequests logRequests() {
+        return logRequests;
+    }
+
     public void logOpened() {
         waitingForLog = false;
+        context.discovery().readSoon();
         updateCandidacy();
     }
 
@@ -135,6 +148,8 @@ public final class Replication implements MachinePart {
     public void updateCandidacy() {
         context.outbox()
                 .toRaft(new RaftInput.Ineligible(context.member().disk() == DiskState.WAITS
+                        || (context.member().isExcluded()
+                                && context.raft().membership().usesDatabase())
                         || context.discovery().permission() != RaftPermission.ALL));
     }
 
@@ -291,6 +306,14 @@ public final class Replication implements MachinePart {
             context.changes().changed();
         } else if (effect instanceof RaftEffect.Halted halted) {
             halted(halted.reason());
+        } else if (effect instanceof RaftEffect.WriteDatabase write) {
+            logRequests.write(write.write(), result -> {
+                context.outbox().toRaft(new RaftInput.DatabaseWritten(result));
+                duties.databaseAnswered();
+            });
+        } else if (effect instanceof RaftEffect.EncodeSnapshot encode) {
+            context.emit(
+                    new Effect.EncodeSnapshot(encode.meta(), context.state().capture()));
         } else {
             throw new AssertionError("unhandled " + effect);
         }
@@ -307,6 +330,7 @@ public final class Replication implements MachinePart {
         snapshotSchedule.applied(entry);
         if (entry.kind() == Entry.Kind.MEMBERSHIP) {
             appliedMembership = RaftCodec.membershipOf(entry);
+            duties.votersApplied();
         }
         Applied applied = decode(
                 "entry " + entry.index() + " of the log", () -> context.state().apply(entry, appliedMembership));
@@ -371,6 +395,7 @@ public final class Replication implements MachinePart {
     }
 
     private void roleChanged() {
+        duties.raiseTokens();
         duties.recordStarts();
         submissions.leaderChanged();
         linearReads.leaderChanged();

@@ -109,7 +109,8 @@ final class Neighbours {
     void updateSize() {
         boolean usesTable = context.isInTable() || context.topology().isViewSuspended();
         int running = usesTable ? 1 : context.topology().view().size();
-        boolean needsAll = context.discovery().monitorsAllNodes();
+        // A leader without a row has no neighbours, and may be waiting for the name of a lost node.
+        boolean needsAll = context.discovery().monitorsAllNodes() || (context.isLeader() && !context.isInTable());
         for (Peer peer : context.liveness().peers()) {
             if (peer.isExpected()
                     || context.topology().view().contains(peer.id())

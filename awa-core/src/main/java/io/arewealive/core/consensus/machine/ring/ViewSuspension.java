@@ -47,7 +47,7 @@ final class ViewSuspension {
     /** Decides again, and passes changed addresses on. They are also needed after a resumption, until the views have merged. */
     void update() {
         TableView table = context.state().table().view();
-        if (canDoWithoutView(table.nodes()) && !findsNoNode()) {
+        if (canDoWithoutView(table.nodes()) && !findsNoNode() && !missesUnlistedLeader()) {
             context.topology().suspendView();
             resumeNanos = Optional.empty();
         } else if (context.topology().isViewSuspended()) {
@@ -74,6 +74,14 @@ final class ViewSuspension {
                 && !context.raft().quorum()
                 && context.clock().uptimeNanos() > StepClock.STARTUP_NANOS
                 && context.liveness().in(NodeState.ONLINE).isEmpty();
+    }
+
+    private boolean missesUnlistedLeader() {
+        return context.discovery().worksElsewhere()
+                && context.discovery()
+                        .lastLeader()
+                        .filter(id -> context.state().table().find(id).isEmpty())
+                        .isPresent();
     }
 
     private boolean canDoWithoutView(List<Node> nodes) {

@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.QuorumChoice;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
@@ -27,6 +28,9 @@ final class RedundancyReport {
     /** Returns the hint; empty if the voters allow the loss of any single node. {@code TwoNodeQuorum} reports problems of the tie-breaker. */
     Optional<Problem> hint() {
         Membership membership = context.raft().membership();
+        if (membership.usesDatabase()) {
+            return withDatabase(membership);
+        }
         Set<NodeId> voters = membership.voters();
         List<NodeId> needed = Stream.concat(neededOf(voters), neededOf(membership.outgoing()))
                 .distinct()
@@ -38,6 +42,38 @@ final class RedundancyReport {
             return duringChange(needed);
         }
         return voters.size() == 1 ? forSingleVoter(needed.get(0)) : forBareMajority(voters, needed);
+    }
+
+    /** Returns why writes are not stored in the database, although this node wants that. */
+    Optional<Problem> databaseProblem() {
+        if (context.raft().membership().usesDatabase()) {
+            return context.raft().database().isLate() && context.discovery().isReached()
+                    ? Optional.of(new Problem(
+                            Severity.WARNING,
+                            "discovery",
+                            "the database does not keep up with the log, so only the instances have the latest writes",
+                            "if this persists, check the load of the database and of its connection pool"))
+                    : Optional.empty();
+        }
+        return QuorumChoice.objector(context)
+                .filter(node -> context.peers().factsOf(node).isPresent())
+                .map(node -> new Problem(
+                        Severity.INFO,
+                        context.nameOf(node),
+                        "it keeps the database out of the quorum: it runs an earlier version, has no database, or has awa.discovery.quorum=instances",
+                        "complete the update, or set awa.node.votes=never on that node"));
+    }
+
+    private Optional<Problem> withDatabase(Membership membership) {
+        List<NodeId> working = membership.allVoters().filter(this::works).toList();
+        if (membership.isJoint()) {
+            return duringChange(working);
+        }
+        return working.size() == 1
+                ? hint(
+                        names(working, "") + " is the only voter: work pauses while it or the database is away",
+                        "start a second instance")
+                : Optional.empty();
     }
 
     /** Returns the voters without which the others cannot decide. */

@@ -200,9 +200,7 @@ public final class StatusProblems {
                                     ownMismatch().isPresent()
                                             ? "no quorum: this node reaches no other voter"
                                             : quorum.describe(),
-                                    ownMismatch().isPresent()
-                                            ? CHECK_THIS_NODE
-                                            : "start the missing voters, or repair the network; until then nothing can be written, and nothing is lost"));
+                                    ownMismatch().isPresent() ? CHECK_THIS_NODE : quorumRemedy()));
         } else if (!context.isSynced() && !early) {
             found.add(new Problem(
                     Severity.WARNING,
@@ -211,7 +209,14 @@ public final class StatusProblems {
                     "wait; if this persists, check the connection to the leader"));
         } else if (!early) {
             redundancyReport.hint().ifPresent(found::add);
+            redundancyReport.databaseProblem().ifPresent(found::add);
         }
+    }
+
+    private String quorumRemedy() {
+        return context.raft().membership().usesDatabase()
+                ? "start what is missing, or repair the network; until then this node cannot write or work"
+                : "start the missing voters, or repair the network; until then nothing can be written, and nothing is lost";
     }
 
     private Problem noLeader() {

@@ -72,14 +72,17 @@ class LeaderSilencesTest {
                 1,
                 1,
                 1,
+                TERM,
                 1,
                 voters,
+                true,
                 voters,
                 0,
                 400,
                 true,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                new RaftView.Database(false, false, false, false, Optional.empty()));
         return new MachineContext(
                 cluster.setup(cluster.start(1, true)),
                 new ClusterState(LocalCluster.CLUSTER),

@@ -1,0 +1,138 @@
+package io.arewealive.core.consensus.discovery;
+
+import io.arewealive.core.base.wire.WireException;
+import io.arewealive.core.base.wire.WireReader;
+import io.arewealive.core.base.wire.WireWriter;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.LogBlock;
+import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.RaftCodec;
+import io.arewealive.core.consensus.raft.StoredLog;
+import io.arewealive.node.NodeId;
+import java.util.Base64;
+import java.util.function.Function;
+import java.util.zip.CRC32C;
+
+/** The format of the head and the blocks of the log in the database: Base64 of the binary form and its CRC-32C. */
+public final class LogCodec {
+    /** The key of the row of the head. */
+    public static final String HEAD = "log";
+
+    private static final int ENTRIES = 1;
+    private static final int SNAPSHOT_PART = 2;
+
+    private LogCodec() {}
+
+    public static DiscoveryRow rowOf(LogHead head) {
+        var out = new WireWriter().uuid(head.clusterId());
+        write(out, head.epoch())
+                .i64(head.term())
+                .optional(head.owner(), (each, node) -> each.uuid(node.value()))
+                .i64(head.lastBlock());
+        StoredLog log = head.log();
+        write(out, log.epoch()).i64(log.snapshot().index()).i32(log.snapshot().bytes());
+        write(out, log.snapshot().last()).i64(log.snapshot().firstNeeded());
+        write(out, log.tail()).i64(log.entryBytes()).i64(log.commit()).bool(log.isOpen());
+        return new DiscoveryRow(HEAD, head.revision(), DiscoveryRow.contentOf(seal(out)));
+    }
+
+    /** Throws an {@link IllegalArgumentException} if the row is damaged. */
+    public static LogHead headOf(DiscoveryRow row) {
+        return row.decode(values -> open(
+                values.next(),
+                in -> new LogHead(
+                        row.revision(),
+                        in.uuid(),
+                        readEpoch(in),
+                        in.i64(),
+                        in.optional(each -> new NodeId(each.uuid())),
+                        in.i64(),
+                        readLog(in))));
+    }
+
+    public static String textOf(LogBlock block) {
+        var out = new WireWriter();
+        if (block instanceof LogBlock.SnapshotPart part) {
+            RaftCodec.writeMeta(write(out.u8(SNAPSHOT_PART), part.previous()), part.meta());
+            return seal(out.i32(part.offset()).bytes(part.data()));
+        }
+        return seal(write(out.u8(ENTRIES), (LogBlock.Entries) block));
+    }
+
+    /** Throws an {@link IllegalArgumentException} if the text is damaged. */
+    public static LogBlock blockOf(String text) {
+        return open(text, LogCodec::readBlock);
+    }
+
+    private static LogBlock readBlock(WireReader in) {
+        return switch (in.u8()) {
+            case ENTRIES -> readEntries(in);
+            case SNAPSHOT_PART ->
+                new LogBlock.SnapshotPart(
+                        readKey(in), RaftCodec.readMeta(in), in.i32(), in.bytes(RaftCodec.MAX_PAYLOAD));
+            default -> throw new WireException("it was written by a newer version of AWA");
+        };
+    }
+
+    private static StoredLog readLog(WireReader in) {
+        return new StoredLog(
+                readEpoch(in),
+                new StoredLog.Snapshot(in.i64(), in.i32(), readKey(in), in.i64()),
+                readEntries(in),
+                in.i64(),
+                in.i64(),
+                in.bool());
+    }
+
+    private static LogBlock.Entries readEntries(WireReader in) {
+        return new LogBlock.Entries(
+                readKey(in), in.i64(), in.i64(), in.list(RaftCodec.MAX_ENTRIES, RaftCodec::readEntry));
+    }
+
+    private static LogBlock.Key readKey(WireReader in) {
+        return new LogBlock.Key(in.i64(), in.i64());
+    }
+
+    private static Epoch readEpoch(WireReader in) {
+        return new Epoch(in.i64(), in.uuid());
+    }
+
+    private static WireWriter write(WireWriter out, LogBlock.Entries block) {
+        return write(out, block.previous())
+                .i64(block.prevIndex())
+                .i64(block.prevTerm())
+                .list(block.entries(), RaftCodec::writeEntry);
+    }
+
+    private static WireWriter write(WireWriter out, LogBlock.Key key) {
+        return out.i64(key.number()).i64(key.revision());
+    }
+
+    private static WireWriter write(WireWriter out, Epoch epoch) {
+        return out.i64(epoch.number()).uuid(epoch.origin());
+    }
+
+    private static String seal(WireWriter out) {
+        out.i32(checksum(out.toBytes().array(), out.size()));
+        return Base64.getEncoder().encodeToString(out.toBytes().array());
+    }
+
+    private static <T> T open(String text, Function<WireReader, T> reader) {
+        byte[] bytes = Base64.getDecoder().decode(text);
+        int length = bytes.length - Integer.BYTES;
+        if (length < 0 || new WireReader(bytes, length, Integer.BYTES).i32() != checksum(bytes, length)) {
+            throw new IllegalArgumentException("its checksum does not match");
+        }
+        try {
+            return reader.apply(new WireReader(bytes, 0, length));
+        } catch (WireException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static int checksum(byte[] bytes, int length) {
+        var crc = new CRC32C();
+        crc.update(bytes, 0, length);
+        return (int) crc.getValue();
+    }
+}

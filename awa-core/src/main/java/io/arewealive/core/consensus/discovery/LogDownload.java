@@ -1,0 +1,84 @@
+package io.arewealive.core.consensus.discovery;
+
+import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.consensus.raft.Entry;
+import io.arewealive.core.consensus.raft.HardState;
+import io.arewealive.core.consensus.raft.LogBlock;
+import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.consensus.raft.RecoveredState;
+import io.arewealive.core.consensus.raft.SnapshotMeta;
+import io.arewealive.core.consensus.raft.StoredLog;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Assembles the log of one head from its blocks, the latest first. Blocks never change, so a leader may continue the log meanwhile. */
+public final class LogDownload {
+    private final LogHead head;
+    private final long baseIndex;
+    private final byte[] snapshot;
+    private final Deque<LogBlock.Entries> chain = new ArrayDeque<>();
+    private Membership membership = Membership.none();
+    private LogBlock.Key nextPart;
+
+    /** @param knownIndex up to where this node has the log already */
+    public LogDownload(LogHead head, long knownIndex) {
+        StoredLog.Snapshot stored = head.log().snapshot();
+        boolean needsSnapshot = knownIndex < stored.index();
+        this.head = head;
+        baseIndex = Math.max(knownIndex, stored.index());
+        snapshot = new byte[needsSnapshot ? stored.bytes() : 0];
+        nextPart = needsSnapshot ? stored.last() : LogBlock.Key.NONE;
+        chain.add(head.log().tail());
+    }
+
+    public LogHead head() {
+        return head;
+    }
+
+    /** Returns the block to read next; empty if the log is complete. */
+    public Optional<LogBlock.Key> next() {
+        return chain.getFirst().prevIndex() > baseIndex
+                ? Optional.of(chain.getFirst().previous())
+                : Optional.of(nextPart).filter(key -> !key.equals(LogBlock.Key.NONE));
+    }
+
+    /** Takes the blocks that are needed next. Returns false if there is none. */
+    public boolean add(Map<LogBlock.Key, LogBlock> blocks) {
+        Optional<LogBlock.Key> first = next();
+        for (var block = first.map(blocks::get); block.isPresent(); block = next().map(blocks::get)) {
+            if (block.get() instanceof LogBlock.SnapshotPart part) {
+                System.arraycopy(
+                        part.data().array(),
+                        0,
+                        snapshot,
+                        part.offset(),
+                        part.data().length());
+                membership = part.meta().membership();
+                nextPart = part.previous();
+            } else {
+                chain.addFirst((LogBlock.Entries) block.get());
+            }
+        }
+        return !next().equals(first);
+    }
+
+    /** Returns the complete log. */
+    public RecoveredState result() {
+        List<Entry> entries =
+                chain.stream().flatMap(block -> block.entries().stream()).toList();
+        int known = Math.toIntExact(baseIndex - chain.getFirst().prevIndex());
+        long baseTerm = known == 0
+                ? chain.getFirst().prevTerm()
+                : entries.get(known - 1).term();
+        return new RecoveredState(
+                HardState.INITIAL,
+                head.log().commit(),
+                new SnapshotMeta(baseIndex, baseTerm, membership),
+                Bytes.owning(snapshot),
+                entries.subList(known, entries.size()));
+    }
+}

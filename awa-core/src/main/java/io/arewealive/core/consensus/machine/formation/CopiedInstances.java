@@ -1,0 +1,93 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.step.Message;
+import io.arewealive.node.NodeId;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Recognizes instances that use a copy of the database. They have the keys, the id and the addresses of this cluster, and may have continued its
+ * log. Only their rows are in another table. Called from the node's loop only.
+ */
+final class CopiedInstances {
+    private static final int MAX_SENDERS = 4_096;
+
+    private final MachineContext context;
+    private final DiscoveryView view;
+
+    /** The senders that have no database, or run an earlier version. */
+    private final Set<NodeId> exempt = BoundedMap.set(MAX_SENDERS);
+
+    /** The nodes whose rows this node has seen. A restore does not make them strangers. */
+    private final Set<NodeId> registered = BoundedMap.set(MAX_SENDERS);
+
+    /** When each sender without a row was first heard. */
+    private final Map<NodeId, Long> heardNanos = new BoundedMap<>(MAX_SENDERS);
+
+    private long readNanos;
+
+    CopiedInstances(MachineContext context, DiscoveryView view) {
+        this.context = context;
+        this.view = view;
+        this.readNanos = context.nanos();
+    }
+
+    /** The table was read by a request of this time. */
+    void tableRead(long sentNanos) {
+        readNanos = sentNanos;
+        view.instances().map(InstanceEntry::node).forEach(registered::add);
+        heardNanos.keySet().removeAll(registered);
+    }
+
+    /** Returns whether a message is ignored. A request to join is answered with the reason. */
+    boolean rejects(NodeId from, Message message) {
+        if (registered.contains(from) || !(context.raft().membership().usesDatabase() || view.hasLog())) {
+            return false;
+        }
+        if (heardNanos.putIfAbsent(from, context.nanos()) == null) {
+            context.discovery().readSoon();
+        }
+        boolean isMissing = readNanos - heardNanos.getOrDefault(from, readNanos) >= 0;
+        if (context.peers()
+                .factsOf(from)
+                .flatMap(facts -> facts.platform().quorum())
+                .isPresent()) {
+            exempt.remove(from); // it was admitted unchecked, and now loses its vote like a silent node
+            return isMissing && view.isCurrent();
+        }
+        if (hasNoDatabase(message)) {
+            exempt.add(from);
+        }
+        if (isKnown(from)
+                || !(message instanceof Message.Join)
+                || !context.member().inCluster()) {
+            return !isKnown(from);
+        }
+        if (!view.isCurrent() && !isMissing) {
+            return false; // after a change of the password, only new instances reach the database
+        }
+        context.send(
+                from,
+                new Message.JoinReply(
+                        context.state().clusterId(),
+                        Message.JoinResult.LATER,
+                        "the cluster does not find this node in its database; if this node uses a copy of that database, stop it, and empty its data directory and the table awa_discovery in the copy"));
+        return true;
+    }
+
+    private boolean isKnown(NodeId node) {
+        return context.state().table().find(node).isPresent()
+                || context.raft().membership().isVoter(node)
+                || exempt.contains(node);
+    }
+
+    private static boolean hasNoDatabase(Message message) {
+        return (message instanceof Message.Join join && !join.needsRow())
+                || (message instanceof Message.Heartbeat beat
+                        && beat.facts().platform().quorum().isEmpty());
+    }
+}

@@ -1,0 +1,211 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.discovery.LogAnswer;
+import io.arewealive.core.consensus.discovery.LogDownload;
+import io.arewealive.core.consensus.discovery.LogRequest;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
+import io.arewealive.core.consensus.discovery.RowChange;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.QuorumChoice;
+import io.arewealive.core.consensus.machine.replication.Replication;
+import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.RaftInput;
+import io.arewealive.core.consensus.raft.RecoveredState;
+import io.arewealive.core.consensus.state.FencingTokens;
+import io.arewealive.core.consensus.step.DiskState;
+import io.arewealive.node.Node;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Tells Raft what the discovery table shows of the log, and loads that log when this node needs it. Called from the node's loop only. */
+final class LogTakeover {
+    private final MachineContext context;
+    private final DiscoveryView view;
+    private final Replication replication;
+    private final Consumer<LogHead> enter;
+    private Optional<LogDownload> download = Optional.empty();
+
+    /** The whole log, for a new epoch. */
+    private Optional<LogDownload> whole = Optional.empty();
+
+    private long offeredRevision;
+    private long quorumNanos;
+
+    /** @param enter makes this node a member of the cluster and the epoch of a head */
+    LogTakeover(MachineContext context, DiscoveryView view, Replication replication, Consumer<LogHead> enter) {
+        this.context = context;
+        this.view = view;
+        this.replication = replication;
+        this.enter = enter;
+        this.quorumNanos = context.nanos();
+    }
+
+    void resetForEpoch() {
+        download = Optional.empty();
+        whole = Optional.empty();
+        offeredRevision = RowChange.ABSENT;
+    }
+
+    /** Call at the beginning of each step. */
+    void update() {
+        if (context.raft().quorum()) {
+            quorumNanos = context.nanos();
+            resetForEpoch();
+            context.discovery().workFound(false);
+        }
+        if ((context.raft().quorum() && !context.isLeader())
+                || context.discovery().worksElsewhere()) {
+            replication.logRequests().report(Optional.empty());
+        }
+        if (context.member().isExcluded()) {
+            replication.updateCandidacy();
+        }
+        boolean storesLog = context.raft().membership().usesDatabase()
+                || (context.isLeader() && QuorumChoice.agreed(context) != QuorumSetting.INSTANCES);
+        context.outbox()
+                .toRaft(new RaftInput.DatabaseUse(
+                        storesLog, mayTakeOver(), FencingTokens.termAt(context.wallMillis())));
+    }
+
+    private boolean mayTakeOver() {
+        Node self = context.state()
+                .table()
+                .find(context.self())
+                .orElse(context.setup().self());
+        return self.votes().mayVote() && !context.member().isLeaving();
+    }
+
+    /**
+     * Handles the outcome of a request to the table.
+     *
+     * @param mayEnter whether this node is registered, and belongs to no other cluster
+     */
+    void tableRead(long sentNanos, boolean mayEnter) {
+        Optional<LogHead> head = view.head().filter(any -> view.isCurrent());
+        boolean isAbandoned = !context.raft().quorum()
+                && head.filter(each -> isAbandoned(each, sentNanos)).isPresent();
+        boolean isOpen = isAbandoned
+                && head.filter(each -> each.holdsLog() && each.log().isOpen()).isPresent()
+                && mayTakeOver();
+        if (isOpen
+                && mayEnter
+                && !isOwn(head.get())
+                && !context.epoch().isAfter(head.get().epoch())) {
+            enter.accept(head.get());
+        }
+        Optional<LogHead> own = head.filter(this::isOwn);
+        context.outbox().toRaft(new RaftInput.DatabaseRead(own, isAbandoned, view.headSinceNanos()));
+        context.discovery().workFound(!context.raft().quorum() && view.isCurrent() && worksElsewhere());
+        boolean hasLostLeader = !context.raft().quorum()
+                && !context.discovery().worksElsewhere()
+                && context.member().isCaughtUp()
+                && context.raft().membership().isVoter(context.self());
+        if (isOpen || hasLostLeader || (isAbandoned && context.raft().lastIndex() > 0)) {
+            // Raft ignores a log while it installs a snapshot.
+            boolean mayRepeat = isAbandoned && !context.raft().database().hasLostData();
+            own.filter(each -> canBeAdopted(each) && (mayRepeat || each.revision() != offeredRevision))
+                    .ifPresent(each -> load(each, context.raft().commit(), this::offer));
+        }
+    }
+
+    private boolean isOwn(LogHead head) {
+        return context.member().inCluster()
+                && head.clusterId().equals(context.state().clusterId())
+                && head.epoch().equals(context.epoch());
+    }
+
+    /** A leader that misses a voter keeps writing, so silence counts from when this node has lost it. */
+    private boolean isAbandoned(LogHead head, long sentNanos) {
+        long silence = Math.min(sentNanos - view.headSinceNanos(), sentNanos - quorumNanos);
+        return silence >= context.tuning().raft().electionMin().toNanos()
+                || head.owner()
+                        .filter(owner -> !owner.equals(context.self()))
+                        .flatMap(view::rowOf)
+                        .isEmpty();
+    }
+
+    private boolean worksElsewhere() {
+        long since = Math.max(
+                quorumNanos + context.tuning().raft().electionMax().toNanos(),
+                context.nanos() - view.timeout().toNanos() / 3);
+        return view.workingSince(since).anyMatch(entry -> !context.isOnline(entry.node()));
+    }
+
+    /** Returns whether the log in the database is, or was before its removal, more up to date than that of this node. */
+    boolean isAhead() {
+        return view.head()
+                .filter(head -> head.log()
+                        .isAfter(
+                                context.epoch(),
+                                context.raft().lastIndex(),
+                                context.raft().lastTerm()))
+                .isPresent();
+    }
+
+    /** A log that is ahead but ends before the commit index conflicts with committed entries. */
+    private boolean canBeAdopted(LogHead head) {
+        return head.holdsLog()
+                && isAhead()
+                && head.log().lastIndex() > context.raft().commit();
+    }
+
+    private void offer(LogDownload loaded) {
+        offeredRevision = loaded.head().revision();
+        context.outbox().toRaft(new RaftInput.DatabaseLoaded(loaded.head(), loaded.result()));
+        view.clusterActive(context.nanos());
+    }
+
+    /** Returns whether this node has what it needs to begin a new epoch, and loads it otherwise. */
+    boolean prepareEpoch() {
+        Optional<LogHead> needed = view.head().filter(head -> view.hasLog() && isAhead());
+        whole = whole.filter(loaded ->
+                needed.map(LogHead::log).equals(Optional.of(loaded.head().log())));
+        if (needed.isPresent() && whole.isEmpty() && mayTakeOver()) {
+            load(needed.get(), 0, loaded -> {
+                whole = Optional.of(loaded);
+                context.discovery().readSoon();
+            });
+        }
+        return needed.isEmpty() || whole.isPresent();
+    }
+
+    /** Returns the log with which a new epoch begins; empty if it is that of this node. */
+    Optional<RecoveredState> logForEpoch() {
+        return whole.map(LogDownload::result);
+    }
+
+    private void load(LogHead head, long knownIndex, Consumer<LogDownload> then) {
+        if (download.isEmpty() && !replication.isPaused() && context.member().disk() == DiskState.WORKS) {
+            download = Optional.of(new LogDownload(head, knownIndex));
+            proceed(download.get(), then);
+        }
+    }
+
+    private void proceed(LogDownload current, Consumer<LogDownload> then) {
+        if (current.next().isEmpty()) {
+            end(Optional.empty());
+            then.accept(current);
+            return;
+        }
+        replication.logRequests().ask(new LogRequest.Read(current.next().get()), answer -> {
+            if (!download.equals(Optional.of(current))) {
+                return;
+            }
+            if (answer instanceof LogAnswer.Failed failed) {
+                end(Optional.of(failed.reason()));
+            } else if (current.add(((LogAnswer.Blocks) answer).blocks())) {
+                proceed(current, then);
+            } else {
+                end(
+                        Optional.of(
+                                "rows of the log are missing or damaged; restore the table, or delete its row \"log\" to continue without that data"));
+            }
+        });
+    }
+
+    private void end(Optional<String> failure) {
+        download = Optional.empty();
+        replication.logRequests().report(failure);
+    }
+}

@@ -1,0 +1,182 @@
+package io.arewealive.core.consensus.raft;
+
+import java.util.Optional;
+
+/**
+ * Replicates the log of a leader to the database during one term. Entries are only appended there; content that cannot be continued is
+ * replaced as a whole.
+ */
+final class DatabaseFollower {
+    /** A snapshot replaces the entries when they exceed both the last one and this many batches. */
+    private static final int MIN_BATCHES = 8;
+
+    /** A write without a certain result. It is repeated unchanged, so that failures leave no blocks behind. */
+    private record Attempt(LogWrite write, long round, long lastIndex, long at) {}
+
+    private final Replica replica;
+    private final DatabaseVoter database;
+    private Optional<Attempt> attempt = Optional.empty();
+    private Optional<SnapshotUpload> upload = Optional.empty();
+    private boolean ownsHead;
+    private long matched;
+    private long round;
+    private long lastResponse;
+    private long retryAt;
+    private boolean isLagging;
+    private long awaitedIndex;
+    private long awaitedUntil;
+
+    DatabaseFollower(Replica replica) {
+        this.replica = replica;
+        database = replica.database;
+        lastResponse = replica.now;
+        retryAt = replica.now;
+    }
+
+    long matched() {
+        return matched;
+    }
+
+    long round() {
+        return round;
+    }
+
+    long lastResponseNanos() {
+        return lastResponse;
+    }
+
+    /** Returns whether commits wait for the database even if they do not need it. */
+    boolean isAwaited() {
+        return !isLagging && !database.isAway();
+    }
+
+    /** Returns whether the database has the log, and has just answered. */
+    boolean isReady() {
+        return isAwaited() && matched > 0 && replica.now - lastResponse <= replica.timingNanos.heartbeat();
+    }
+
+    /** Returns the index after which the database still needs the entries in memory. */
+    long neededIndex() {
+        return matched > 0 ? matched : upload.map(SnapshotUpload::index).orElse(Long.MAX_VALUE);
+    }
+
+    long deadline() {
+        return isAwaited() && awaitedIndex > matched && awaitedUntil > replica.now ? awaitedUntil : TimingNanos.NEVER;
+    }
+
+    /** Returns how much to commit of what a quorum has. Entries wait briefly for the database, so that they outlast all nodes. */
+    long limit(long index) {
+        if (index <= Math.max(matched, replica.commit()) || !isAwaited()) {
+            awaitedIndex = 0;
+            return index;
+        }
+        if (matched >= awaitedIndex) {
+            awaitedIndex = index;
+            awaitedUntil = replica.now + maxWait();
+        }
+        isLagging = replica.now >= awaitedUntil;
+        return isLagging ? index : matched;
+    }
+
+    private long maxWait() {
+        return replica.timingNanos.electionMin() / 2;
+    }
+
+    void encoded(RaftInput.SnapshotEncoded encoded) {
+        upload.ifPresent(each -> each.encoded(encoded));
+    }
+
+    void written(LogWrite.Result result) {
+        if (result == LogWrite.Result.UNKNOWN) {
+            retryAt = replica.now + replica.timingNanos.heartbeat();
+        } else if (result == LogWrite.Result.CONFLICT) {
+            attempt = Optional.empty();
+            upload = Optional.empty();
+            ownsHead = false;
+            matched = 0;
+        } else {
+            attempt.ifPresent(this::applied);
+        }
+    }
+
+    private void applied(Attempt done) {
+        LogHead head = done.write().head();
+        attempt = Optional.empty();
+        ownsHead = true;
+        round = done.round();
+        lastResponse = replica.now;
+        matched = canContinue(head) ? head.log().lastIndex() : 0;
+        isLagging &= matched < done.lastIndex() || replica.now - done.at() > maxWait();
+    }
+
+    private boolean canContinue(LogHead head) {
+        return head.holdsLog()
+                && replica.log.matches(head.log().lastIndex(), head.log().lastTerm());
+    }
+
+    /**
+     * Starts the next write if one is due.
+     *
+     * @param isNeeded whether the voters alone are no quorum. Regular writes then also show other nodes that there is a leader
+     * @param readRound the latest round that a read waits for
+     */
+    void send(long currentRound, boolean isNeeded, long readRound) {
+        if (database.head().isEmpty() || database.isWriting() || database.isDown() || replica.now < retryAt) {
+            return;
+        }
+        LogHead head = database.head().get();
+        assert head.term() <= replica.term() : "the term of the database decreases";
+        boolean isSilent = replica.now - lastResponse >= replica.timingNanos.heartbeat();
+        boolean isDue = (isNeeded && readRound > round)
+                || ((isNeeded || isLagging) && isSilent)
+                || !ownsHead
+                || database.isDoubted();
+        attempt = attempt.or(() -> (isUsed() ? continuation(head, isDue) : removal(head))
+                .map(draft -> new Attempt(draft.toWrite(), currentRound, replica.log.lastIndex(), replica.now)));
+        attempt.map(Attempt::write).ifPresent(database::write);
+    }
+
+    private boolean isUsed() {
+        return database.use().storesLog()
+                || replica.membership().usesDatabase()
+                || replica.log.membershipAt(replica.commit()).usesDatabase();
+    }
+
+    /** A log that is no longer continued must not be loaded months later. */
+    private Optional<LogDraft> removal(LogHead head) {
+        upload = Optional.empty();
+        if (!head.log().hasContent() && (head.owner().isPresent() || head.lastBlock() == 0)) {
+            return Optional.empty();
+        }
+        var draft = new LogDraft(replica, head);
+        draft.clear(replica.commit());
+        return Optional.of(draft);
+    }
+
+    private Optional<LogDraft> continuation(LogHead head, boolean isDue) {
+        boolean continues = canContinue(head);
+        updateUpload(head, continues);
+        Optional<SnapshotUpload> ready = upload.filter(SnapshotUpload::isReady);
+        if (!isDue && ready.isEmpty() && !(continues && head.log().lastIndex() < replica.log.lastIndex())) {
+            return Optional.empty();
+        }
+        var draft = new LogDraft(replica, head);
+        if (continues) {
+            draft.append();
+        }
+        if (ready.isPresent() && ready.get().addTo(draft, continues)) {
+            upload = Optional.empty();
+        }
+        return Optional.of(draft);
+    }
+
+    private void updateUpload(LogHead head, boolean continues) {
+        upload = upload.filter(each -> continues || each.index() >= replica.log.baseIndex());
+        long maxBytes = Math.max(head.log().snapshot().bytes(), (long) MIN_BATCHES * replica.timing.maxBatchBytes());
+        if (upload.isEmpty() && ownsHead && (!continues || head.log().entryBytes() > maxBytes)) {
+            upload = Optional.of(
+                    new SnapshotUpload(replica, head, continues ? head.log().lastIndex() : 0));
+        }
+        upload.ifPresent(SnapshotUpload::prepare);
+    }
+}

@@ -1,0 +1,79 @@
+package io.arewealive.core.consensus.raft;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Builds the next write to the database. Without further calls, it only takes the vote of the current term. */
+final class LogDraft {
+    /** In Base64, a head with this many bytes of entries still fits into a page of PostgreSQL without compression. */
+    private static final int MAX_TAIL_BYTES = 1_100;
+
+    /** Numbers of blocks follow the term, so that they also increase if the head has been lost. */
+    private static final int BLOCKS_PER_TERM_BITS = 10;
+
+    private final Replica replica;
+    private final LogHead head;
+    private final long revision;
+    private final Map<LogBlock.Key, LogBlock> blocks = new LinkedHashMap<>();
+    private long lastBlock;
+    private StoredLog log;
+
+    LogDraft(Replica replica, LogHead head) {
+        this.replica = replica;
+        this.head = head;
+        revision = LogHead.newRevision(replica.random);
+        lastBlock = Math.max(head.lastBlock(), replica.term() << BLOCKS_PER_TERM_BITS);
+        log = head.log();
+    }
+
+    long lastIndex() {
+        return log.lastIndex();
+    }
+
+    LogBlock.Key add(LogBlock block) {
+        var key = new LogBlock.Key(++lastBlock, revision);
+        blocks.put(key, block);
+        return key;
+    }
+
+    /** Appends the next batch of the entries of this node. */
+    void append() {
+        List<Entry> entries = new ArrayList<>(log.tail().entries());
+        entries.addAll(replica.log.slice(lastIndex() + 1, replica.log.lastIndex(), replica.timing.maxBatchBytes()));
+        var tail = new LogBlock.Entries(
+                log.tail().previous(), log.tail().prevIndex(), log.tail().prevTerm(), entries);
+        long last = tail.lastIndex();
+        long entryBytes = log.entryBytes();
+        if (tail.bytes() > MAX_TAIL_BYTES) {
+            entryBytes += tail.bytes();
+            tail = new LogBlock.Entries(add(tail), last, tail.lastTerm(), List.of());
+        }
+        long commit = Math.max(log.commit(), Math.min(replica.commit(), last));
+        log = new StoredLog(
+                log.epoch(),
+                log.snapshot(),
+                tail,
+                entryBytes,
+                commit,
+                replica.log.membershipAt(last).isOpen());
+    }
+
+    /** Drops the whole content. The log then ends at this committed entry. */
+    void clear(long index) {
+        log = StoredLog.withoutContent(head.epoch(), index, replica.log.termAt(index), lastBlock + 1);
+    }
+
+    void use(StoredLog.Snapshot snapshot) {
+        log = new StoredLog(
+                log.epoch(), snapshot, log.tail(), 0, Math.max(log.commit(), snapshot.index()), log.isOpen());
+    }
+
+    LogWrite toWrite() {
+        var next = new LogHead(
+                revision, head.clusterId(), head.epoch(), replica.term(), Optional.of(replica.self), lastBlock, log);
+        return new LogWrite(head.revision(), next, blocks);
+    }
+}

@@ -1,0 +1,155 @@
+package io.arewealive.core.storage.discovery;
+
+import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.LogCodec;
+import io.arewealive.core.consensus.raft.LogBlock;
+import io.arewealive.core.storage.database.LimitedConnection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The blocks of the log of one cluster in the table {@code awa_discovery}. They are stored under the name {@code CLUSTER/log}, which no cluster
+ * can have. A block is split into rows, whose keys have only digits, so that all collations sort them alike.
+ */
+record LogBlocks(LimitedConnection connection, String cluster) {
+    private static final int ROW_CHARACTERS = 4_000;
+    private static final int NUMBER_DIGITS = 19;
+    private static final int PART_DIGITS = 5;
+    private static final int ROWS_PER_INSERT = 64;
+    private static final int ROWS_PER_QUERY = 400;
+
+    private static final String INSERT =
+            "INSERT INTO awa_discovery (cluster_name, entry_key, revision, content) VALUES ";
+    private static final String BEFORE = " FROM awa_discovery WHERE cluster_name = ? AND entry_key < ?";
+
+    /** Inserts the blocks, unless an earlier attempt has. */
+    void insert(Map<LogBlock.Key, LogBlock> blocks) throws SQLException {
+        List<DiscoveryRow> rows = new ArrayList<>();
+        blocks.forEach((key, block) -> {
+            String text = LogCodec.textOf(block);
+            for (int from = 0; from < text.length(); from += ROW_CHARACTERS) {
+                String part = text.substring(from, Math.min(text.length(), from + ROW_CHARACTERS));
+                rows.add(new DiscoveryRow(keyOf(key, from / ROW_CHARACTERS), key.revision(), part));
+            }
+        });
+        // Before version 23, Oracle accepts only one row of values.
+        int step = rows.size() > 1
+                        && connection
+                                .jdbc()
+                                .getMetaData()
+                                .getDatabaseProductName()
+                                .startsWith("Oracle")
+                ? 1
+                : ROWS_PER_INSERT;
+        for (int from = 0; from < rows.size(); from += step) {
+            insert(rows.subList(from, Math.min(rows.size(), from + step)));
+        }
+    }
+
+    private void insert(List<DiscoveryRow> rows) throws SQLException {
+        try (PreparedStatement insert =
+                connection.prepare(INSERT + String.join(", ", Collections.nCopies(rows.size(), "(?, ?, ?, ?)")))) {
+            int index = 0;
+            for (DiscoveryRow row : rows) {
+                insert.setString(++index, name());
+                insert.setString(++index, row.key());
+                insert.setLong(++index, row.revision());
+                insert.setString(++index, row.content());
+            }
+            insert.executeUpdate();
+        } catch (SQLException e) {
+            if (!SqlConflicts.isDuplicate(e)) {
+                throw e;
+            }
+        }
+    }
+
+    /** Returns this block and some that precede it. Incomplete and damaged ones are left out. */
+    Map<LogBlock.Key, LogBlock> read(LogBlock.Key last) throws SQLException {
+        var rows = new TreeMap<String, String>();
+        boolean hasMore = readBefore(keyOf(new LogBlock.Key(last.number(), last.revision() + 1), 0), rows);
+        while (hasMore && rows.firstKey().compareTo(keyOf(last, 0)) > 0) {
+            hasMore = readBefore(rows.firstKey(), rows);
+        }
+        Map<LogBlock.Key, StringBuilder> texts = new HashMap<>();
+        rows.forEach((key, part) -> texts.computeIfAbsent(blockOf(key), first -> new StringBuilder())
+                .append(part));
+        Map<LogBlock.Key, LogBlock> blocks = new HashMap<>();
+        texts.forEach((key, text) -> {
+            try {
+                blocks.put(key, LogCodec.blockOf(text.toString()));
+            } catch (IllegalArgumentException e) {
+                // The caller reports it if it needs this block.
+            }
+        });
+        return blocks;
+    }
+
+    private boolean readBefore(String key, Map<String, String> rows) throws SQLException {
+        int before = rows.size();
+        try (PreparedStatement select =
+                prepare("SELECT entry_key, content" + BEFORE + " ORDER BY cluster_name DESC, entry_key DESC", key)) {
+            select.setMaxRows(ROWS_PER_QUERY);
+            try (ResultSet result = select.executeQuery()) {
+                while (result.next()) {
+                    rows.put(result.getString(1), result.getString(2));
+                }
+            }
+        }
+        return rows.size() - before == ROWS_PER_QUERY;
+    }
+
+    /** Deletes so few of the blocks below this number that writes hardly wait. Returns whether none is left. */
+    boolean discard(long firstNeeded) throws SQLException {
+        String limit = keyOf(new LogBlock.Key(firstNeeded, 0), 0);
+        List<String> oldest = new ArrayList<>();
+        try (PreparedStatement select =
+                prepare("SELECT entry_key" + BEFORE + " ORDER BY cluster_name, entry_key", limit)) {
+            select.setMaxRows(ROWS_PER_QUERY);
+            try (ResultSet result = select.executeQuery()) {
+                while (result.next()) {
+                    oldest.add(result.getString(1));
+                }
+            }
+        }
+        boolean isLast = oldest.size() < ROWS_PER_QUERY;
+        try (PreparedStatement delete = prepare("DELETE" + BEFORE, isLast ? limit : oldest.get(ROWS_PER_QUERY - 1))) {
+            return delete.executeUpdate() == 0 || isLast;
+        }
+    }
+
+    private PreparedStatement prepare(String sql, String key) throws SQLException {
+        PreparedStatement statement = connection.prepare(sql);
+        statement.setString(1, name());
+        statement.setString(2, key);
+        return statement;
+    }
+
+    private String name() {
+        return cluster + "/log";
+    }
+
+    private static String keyOf(LogBlock.Key block, int part) {
+        return padded(block.number(), NUMBER_DIGITS)
+                + padded(block.revision(), NUMBER_DIGITS)
+                + padded(part, PART_DIGITS);
+    }
+
+    private static String padded(long number, int digits) {
+        String text = Long.toString(number);
+        return "0".repeat(digits - text.length()) + text;
+    }
+
+    private static LogBlock.Key blockOf(String key) {
+        return new LogBlock.Key(
+                Long.parseLong(key.substring(0, NUMBER_DIGITS)),
+                Long.parseLong(key.substring(NUMBER_DIGITS, 2 * NUMBER_DIGITS)));
+    }
+}
