@@ -70,7 +70,7 @@ public final class DiscoveryCaller implements AutoCloseable {
         try {
             return table.change(query.changes());
         } catch (SQLException | RuntimeException e) {
-            return new DiscoveryAnswer.Failed(masking.apply(FailureText.of(e)));
+            return new DiscoveryAnswer.Failed(masking.apply(FailureText.firstLine(e)));
         }
     }
 

@@ -132,7 +132,8 @@ final class DatabaseFollower {
                 || !ownsHead
                 || database.isDoubted();
         attempt = attempt.or(() -> (isUsed() ? continuation(head, isDue) : removal(head))
-                .map(draft -> new Attempt(draft.toWrite(), currentRound, replica.log.lastIndex(), replica.now)));
+                .map(draft -> new Attempt(
+                        draft.toWrite(replica.term()), currentRound, replica.log.lastIndex(), replica.now)));
         attempt.map(Attempt::write).ifPresent(database::write);
     }
 

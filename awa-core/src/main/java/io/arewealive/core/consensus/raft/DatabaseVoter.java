@@ -180,19 +180,27 @@ final class DatabaseVoter {
 
     /** A restored database must not give out a term twice. Terms therefore follow the clock, or take random steps while they are ahead of it. */
     long nextTerm() {
+        if (hasVotedAhead()) {
+            return ownedTerm;
+        }
         long next = Math.max(term(), replica.term()) + 1;
         return next <= use.minTerm() ? use.minTerm() : next + replica.random.nextInt(MAX_TERM_STEP);
     }
 
-    void requestVote() {
-        if (!isWriting() && term() < replica.term() && (isVacant() || maySucceed())) {
+    /** Returns whether the database has voted for this node in a term that it has yet to enter. */
+    boolean hasVotedAhead() {
+        return ownedTerm > replica.term() && ownedTerm == term() && acceptsLog();
+    }
+
+    void requestVote(long wanted) {
+        if (!isWriting() && term() < wanted && (isVacant() || maySucceed())) {
             silence = head.filter(LogHead::holdsLog)
                     .map(LogHead::log)
                     .filter(log -> log.isOpen()
                             && log.lastIndex() == replica.log.lastIndex()
                             && log.lastTerm() == replica.log.lastTerm())
-                    .map(log -> new RaftView.Silence(replica.term(), log.lastIndex(), headSince));
-            write(new LogDraft(replica, head.orElseThrow()).toWrite());
+                    .map(log -> new RaftView.Silence(wanted, log.lastIndex(), headSince));
+            write(new LogDraft(replica, head.orElseThrow()).toWrite(wanted));
         }
     }
 

@@ -145,18 +145,27 @@ final class Election {
     /** Continues the election after granted pre-votes, votes or completed writes. Returns whether it is won. */
     boolean advance() {
         if (replica.role == RaftRole.PRE_CANDIDATE && hasMajority()) {
-            campaign(false);
+            preVoteWon();
         }
         if (replica.role == RaftRole.CANDIDATE && replica.journal.isHardStateDurable()) {
             if (granted.add(replica.self)) {
                 deadline += replica.now - roundStart; // the vote requests are sent only now
             }
             if (asksDatabase) {
-                replica.database.requestVote();
+                replica.database.requestVote(replica.term());
             }
             return hasMajority();
         }
         return false;
+    }
+
+    /** A node that needs the database asks it first. Had it entered a term and lost, that term would later unseat the winner. */
+    private void preVoteWon() {
+        if (replica.database.hasVotedAhead() || replica.deciders().hasQuorum(granted::contains)) {
+            campaign(false);
+        } else {
+            replica.database.requestVote(replica.database.nextTerm());
+        }
     }
 
     void preVote(NodeId from, RaftMessage.PreVote message) {
@@ -220,7 +229,9 @@ final class Election {
     }
 
     private boolean hasDatabase() {
-        return replica.role == RaftRole.CANDIDATE ? replica.database.hasVoted() : wouldDatabaseVote();
+        return replica.role == RaftRole.CANDIDATE
+                ? replica.database.hasVoted()
+                : replica.database.hasVotedAhead() || wouldDatabaseVote();
     }
 
     /** Half of the voters need not wait until the database shows that their leader is gone. */

@@ -58,8 +58,14 @@ final class LeaderTerm {
     }
 
     RaftView.Database databaseView() {
+        boolean isNeeded = needsDatabase();
+        List<NodeId> silent = isNeeded
+                ? followers.keySet().stream()
+                        .filter(voter -> replica.now - lastResponseNanos(voter) > replica.timingNanos.electionMin())
+                        .toList()
+                : List.of();
         return new RaftView.Database(
-                database.matched() > 0, !database.isAwaited(), needsDatabase(), false, replica.database.silence());
+                database.matched() > 0, !database.isAwaited(), isNeeded, false, silent, replica.database.silence());
     }
 
     /** Returns whether the voters that answer are no quorum without the database. */

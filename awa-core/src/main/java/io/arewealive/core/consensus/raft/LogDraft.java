@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds the next write to the database. Without further calls, it only takes the vote of the current term. */
+/** Builds the next write to the database. Without further calls, it only takes the vote of a term. */
 final class LogDraft {
     /** In Base64, a head with this many bytes of entries still fits into a page of PostgreSQL without compression. */
     private static final int MAX_TAIL_BYTES = 1_100;
@@ -71,9 +71,9 @@ final class LogDraft {
                 log.epoch(), snapshot, log.tail(), 0, Math.max(log.commit(), snapshot.index()), log.isOpen());
     }
 
-    LogWrite toWrite() {
-        var next = new LogHead(
-                revision, head.clusterId(), head.epoch(), replica.term(), Optional.of(replica.self), lastBlock, log);
+    LogWrite toWrite(long term) {
+        var next =
+                new LogHead(revision, head.clusterId(), head.epoch(), term, Optional.of(replica.self), lastBlock, log);
         return new LogWrite(head.revision(), next, blocks);
     }
 }

@@ -126,7 +126,7 @@ public final class RaftMachine {
                 leadership
                         .map(LeaderTerm::databaseView)
                         .orElseGet(() -> new RaftView.Database(
-                                false, false, false, replica.database.hindersElection(), Optional.empty())));
+                                false, false, false, replica.database.hindersElection(), List.of(), Optional.empty())));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.raft;
 
 import io.arewealive.node.NodeId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -54,9 +55,15 @@ public record RaftView(
      * @param isLate whether it fails or is slow, so that commits no longer wait for it unless they need it
      * @param isNeeded whether the voters that answer are no quorum without it
      * @param hasLostData on other nodes: whether there is no leader, and it lacks entries that it had
+     * @param silentVoters those that it has stood in for since an election timeout, even if other messages of them arrive
      */
     public record Database(
-            boolean hasLog, boolean isLate, boolean isNeeded, boolean hasLostData, Optional<Silence> silence) {}
+            boolean hasLog,
+            boolean isLate,
+            boolean isNeeded,
+            boolean hasLostData,
+            List<NodeId> silentVoters,
+            Optional<Silence> silence) {}
 
     /** The database alone has elected the leader of this term, whose log then ended at this index. Nothing was confirmed since that time. */
     public record Silence(long term, long lastIndex, long sinceNanos) {}

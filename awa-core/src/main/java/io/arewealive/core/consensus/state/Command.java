@@ -198,7 +198,7 @@ public interface Command {
         @Override
         public CommandResult apply(CommandContext context) {
             context.beginEpoch();
-            String name = context.nameOf(survivor);
+            String name = context.table().find(survivor).isPresent() ? context.nameOf(survivor) : "a new node";
             String cause = context.author().equals(OfflineLogSurvey.AUTOMATIC_RECOVERY)
                     ? context.author()
                     : "awa recover --force";

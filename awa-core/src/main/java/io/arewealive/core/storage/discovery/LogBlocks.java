@@ -19,11 +19,13 @@ import java.util.TreeMap;
  * can have. A block is split into rows, whose keys have only digits, so that all collations sort them alike.
  */
 record LogBlocks(LimitedConnection connection, String cluster) {
-    private static final int ROW_CHARACTERS = 4_000;
+    /** PostgreSQL would compress longer rows, and store them in a second table. */
+    private static final int ROW_CHARACTERS = 1_800;
+
     private static final int NUMBER_DIGITS = 19;
     private static final int PART_DIGITS = 5;
     private static final int ROWS_PER_INSERT = 64;
-    private static final int ROWS_PER_QUERY = 400;
+    private static final int ROWS_PER_QUERY = 1_000;
 
     private static final String INSERT =
             "INSERT INTO awa_discovery (cluster_name, entry_key, revision, content) VALUES ";

@@ -85,13 +85,13 @@ class DatabaseDiscoveryTest {
     }
 
     @Test
-    void idleNodesMakeFiveRequestsWithinTheTimeout() {
+    void idleNodesMakeFourRequestsWithinTheTimeout() {
         startThree();
         database.requests = 0;
 
         cluster.run(SimDatabase.TIMEOUT);
 
-        assertTrue(database.requests <= 3 * 5, "requests: " + database.requests);
+        assertTrue(database.requests <= 3 * 4, "requests: " + database.requests);
     }
 
     @ParameterizedTest

@@ -10,6 +10,9 @@ import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.core.simulation.SimDatabase;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.Node;
+import io.arewealive.node.Votes;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import java.time.Duration;
@@ -89,6 +92,91 @@ class DatabaseQuorumTest {
         cluster.settle(epoch == 1 ? SOON : LONG, 4);
         assertTrue(has(4, "first"));
         assertEquals(epoch, status(4).epoch());
+    }
+
+    @Test
+    void newInstanceCountsLeasesFromItsFirstLookAtTheDatabase() {
+        form(1);
+        long lease =
+                cluster.writeAndWait(1, new KvWrite.Grant(SOON)).orElseThrow().lease();
+        cluster.writeAndWait(1, new KvWrite.Set("held", KvValue.of("value"), lease))
+                .orElseThrow();
+
+        lose(1);
+        database.start(2);
+
+        cluster.run(SOON);
+        assertTrue(has(2, "held"));
+        cluster.run(Duration.ofMillis(400));
+        assertFalse(has(2, "held"));
+    }
+
+    @Test
+    void losersOfTheRaceForTheDatabaseDoNotUnseatTheWinner() {
+        form(3);
+        cluster.stop(1, 2, 3);
+        cluster.syncNanos = 30_000_000;
+        database.start(4, 5, 6);
+        cluster.hosts.values().forEach(host -> host.clockMillis = -host.self.port() % 3 * 100);
+        long former = database.head().orElseThrow().term();
+
+        cluster.runUntil(SOON, "a vote", () -> database.head().orElseThrow().term() > former);
+        long first = database.head().orElseThrow().term();
+        cluster.run(SOON);
+
+        assertEquals(first, status(4).term());
+    }
+
+    @Test
+    void copyGivesNoVoteToTheOriginal() {
+        form(1);
+
+        database.startOnCopy(2);
+        cluster.run(LONG);
+
+        assertEquals(List.of("n1"), status(1).voters());
+        assertEquals(List.of("n2"), status(2).voters());
+    }
+
+    @Test
+    void laterInstancesDoNotReportAnEarlierEpochAgain() {
+        form(2);
+        lose(1, 2);
+        database.start(3);
+        cluster.run(LONG);
+
+        cluster.stop(3);
+        database.start(4);
+        cluster.run(SOON);
+
+        assertTrue(cluster.host(3).logLines.toString().contains("again as epoch 2"));
+        assertFalse(cluster.host(4).events.toString().contains("epoch 2 begins"));
+    }
+
+    @Test
+    void successorsWithTheSameNamesAreNotRefused() {
+        database.quorum = QuorumSetting.DATABASE;
+        form(2);
+        lose(1, 2);
+
+        IntStream.of(1, 2)
+                .forEach(number -> cluster.join(
+                        new Node(
+                                LocalCluster.id(number + 2),
+                                "n" + number,
+                                "127.0.0.1",
+                                7800 + number,
+                                Lifetime.EPHEMERAL,
+                                Votes.AUTO,
+                                false,
+                                true,
+                                false),
+                        false));
+        cluster.settle(LONG, 3, 4);
+
+        cluster.hosts
+                .values()
+                .forEach(host -> assertFalse((host.logLines + " " + host.events).contains("is not let in")));
     }
 
     @Test

@@ -64,7 +64,7 @@ public final class Quorum {
             return "no leader: " + reachable(voters).size() + " of " + voters.size()
                     + " voters can be reached, but none is the leader yet; nothing was written, try again in a moment";
         }
-        return describeMissing() + "; nothing was written. Start them or repair the network, then try again";
+        return describeMissing() + "; nothing was written. " + remedy() + ", then try again";
     }
 
     /** Returns what is missing, for the status. */
@@ -78,7 +78,7 @@ public final class Quorum {
         Set<NodeId> voters = context.raft().membership().voters();
         return voters.isEmpty()
                 ? "this node has not joined a cluster yet; try again when it has"
-                : describeMissing() + ". Start them or repair the network, or read the local copy";
+                : describeMissing() + ". " + remedy() + ", or read the local copy";
     }
 
     /** Returns the explanation for a client if only this node takes no part in decisions, while others may. */
@@ -127,5 +127,10 @@ public final class Quorum {
         return membership.has(QuorumRule.DATABASE)
                 ? "no quorum: every decision needs the database; missing: the database"
                 : "no quorum: the database or all voters are needed; missing: the database, " + voters;
+    }
+
+    private String remedy() {
+        return (context.raft().membership().usesDatabase() ? "Start what is missing" : "Start them")
+                + " or repair the network";
     }
 }

@@ -6,6 +6,7 @@ import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.consensus.discovery.FormationRules;
 import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.machine.context.DiscoverySetup;
 import io.arewealive.core.consensus.machine.context.MachineContext;
@@ -14,6 +15,7 @@ import io.arewealive.core.consensus.machine.context.RaftPermission;
 import io.arewealive.core.consensus.machine.replication.LogRequests;
 import io.arewealive.core.consensus.machine.replication.Replication;
 import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Effect;
@@ -33,7 +35,7 @@ import java.util.random.RandomGenerator;
  * most one request is pending. Called from the node's loop only.
  */
 public final class DatabaseDiscovery implements MachinePart {
-    private static final int RENEWALS_PER_TIMEOUT = 5;
+    private static final int RENEWALS_PER_TIMEOUT = 4;
     private static final long POLL_NANOS = Duration.ofMillis(500).toNanos();
     private static final long CONFLICT_JITTER_NANOS = Duration.ofMillis(40).toNanos();
     private static final long MIN_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
@@ -350,7 +352,8 @@ public final class DatabaseDiscovery implements MachinePart {
         return problem(
                 Severity.WARNING,
                 "the table awa_discovery cannot be used: " + reason,
-                context.raft().membership().usesDatabase()
+                !context.raft().membership().has(QuorumRule.MAJORITY)
+                                || (!context.member().inCluster() && setup.quorum() != QuorumSetting.INSTANCES)
                         ? "fix the cause; until then work needs two or more voters that all answer, and new instances cannot join"
                         : "fix the cause; until then a running cluster continues, but new instances cannot join");
     }

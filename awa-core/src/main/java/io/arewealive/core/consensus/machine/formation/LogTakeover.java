@@ -31,6 +31,7 @@ final class LogTakeover {
 
     private long offeredRevision;
     private long quorumNanos;
+    private long emptyNanos;
 
     /** @param enter makes this node a member of the cluster and the epoch of a head */
     LogTakeover(MachineContext context, DiscoveryView view, Replication replication, Consumer<LogHead> enter) {
@@ -39,6 +40,7 @@ final class LogTakeover {
         this.replication = replication;
         this.enter = enter;
         this.quorumNanos = context.nanos();
+        this.emptyNanos = quorumNanos;
     }
 
     void resetForEpoch() {
@@ -49,6 +51,7 @@ final class LogTakeover {
 
     /** Call at the beginning of each step. */
     void update() {
+        emptyNanos = context.raft().lastIndex() == 0 ? context.nanos() : emptyNanos;
         if (context.raft().quorum()) {
             quorumNanos = context.nanos();
             resetForEpoch();
@@ -127,7 +130,8 @@ final class LogTakeover {
 
     private boolean worksElsewhere() {
         long since = Math.max(
-                quorumNanos + context.tuning().raft().electionMax().toNanos(),
+                Math.max(quorumNanos, emptyNanos)
+                        + context.tuning().raft().electionMax().toNanos(),
                 context.nanos() - view.timeout().toNanos() / 3);
         return view.workingSince(since).anyMatch(entry -> !context.isOnline(entry.node()));
     }

@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.Message.JoinResult;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,6 +32,20 @@ public final class Admission {
         this.submissions = submissions;
     }
 
+    /** Returns whether a log from the database still has a predecessor of this name online, on which the leader is about to decide. */
+    static boolean isNameInDoubt(MachineContext context, Node node) {
+        return context.raft().membership().usesDatabase()
+                && context.state()
+                        .table()
+                        .view()
+                        .find(node.name())
+                        .flatMap(holder -> context.liveness().peer(holder.id()))
+                        .filter(holder -> !holder.id().equals(node.id())
+                                && holder.state() == NodeState.UNKNOWN
+                                && context.isOnlineInLog(holder.id()))
+                        .isPresent();
+    }
+
     /** Handles a request to join. */
     public void joinRequested(NodeId from, Message.Join join) {
         Node self = join.self();
@@ -43,7 +58,7 @@ public final class Admission {
             reply(from, JoinResult.ADOPT, adopted.get().toString());
         } else if (context.state().table().find(from).filter(self::equals).isPresent()) {
             reply(from, JoinResult.IN, "");
-        } else if (!isNameOfNewMember(self)) {
+        } else if (!isNameOfNewMember(self) && !isNameInDoubt(context, self)) {
             submissions.submit(
                     new Envelope(
                             submissions.newCommandId(),

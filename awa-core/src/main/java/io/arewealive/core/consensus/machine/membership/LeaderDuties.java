@@ -289,12 +289,16 @@ public final class LeaderDuties implements MachinePart {
     /** A leader that has loaded the log from the database has not seen its predecessors stop, and may need the name of one. */
     private Optional<Command.FailureDecision> decideUnheard(Node node) {
         boolean isSuccessor = context.raft().membership().isOpen() && !context.isInTable();
+        boolean isGone = context.raft().membership().usesDatabase()
+                && context.discovery().isGone(node.id());
         if (isSuccessor
+                && !isGone
                 && node.lifetime() == Lifetime.EPHEMERAL
                 && context.discovery().isUnregistered(node.id())) {
             return Optional.of(new Command.FailureDecision(node.id(), NodeState.LEFT, ""));
         }
-        return isSilentTooLong(node.id())
+        return isGone
+                        || isSilentTooLong(node.id())
                         || (isSuccessor
                                 && node.name().equals(context.setup().self().name()))
                 ? Optional.of(new Command.FailureDecision(node.id(), NodeState.OFFLINE, "not heard by the leader"))

@@ -52,7 +52,7 @@ public final class OwnRowUpdates {
         Optional<Node> row = context.state().table().find(own.id());
         boolean same =
                 row.filter(r -> r.pinned() ? r.claimed() : isSame(r, own)).isPresent();
-        if (same) {
+        if (same || Admission.isNameInDoubt(context, own)) {
             return;
         }
         nextAttemptNanos = context.nanos() + RETRY_NANOS;

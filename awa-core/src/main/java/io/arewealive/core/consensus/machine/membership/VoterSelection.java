@@ -107,15 +107,18 @@ final class VoterSelection {
         replaceWitnesses(wanted, candidates);
         preferAdded(wanted, candidates);
         shrinkTo(wanted, setting == QuorumSetting.INSTANCES ? odd(Math.min(max, wanted.size())) : max);
+        boolean hasUntried = current.isOpen()
+                && wanted.stream().anyMatch(id -> context.raft().position(id).orElse(0) == 0);
         boolean stops = leaving.contains(context.self());
         if (wanted.isEmpty() && stops) {
             wanted.add(context.self());
         }
         return Membership.of(
                 wanted,
-                stops
-                                && setting != QuorumSetting.INSTANCES
-                                && !context.raft().database().isLate()
+                (stops
+                                        && setting != QuorumSetting.INSTANCES
+                                        && !context.raft().database().isLate())
+                                || hasUntried
                         ? QuorumRule.DATABASE
                         : setting.ruleFor(wanted.size()));
     }
@@ -236,7 +239,9 @@ final class VoterSelection {
     private void updateAbsences(Set<NodeId> voters) {
         awaySince.keySet().retainAll(voters);
         for (NodeId id : voters) {
-            if (context.isOnline(id) && context.peers().canWrite(id)) {
+            if (context.isOnline(id)
+                    && context.peers().canWrite(id)
+                    && !context.raft().database().silentVoters().contains(id)) {
                 awaySince.remove(id);
             } else {
                 awaySince.putIfAbsent(id, context.nanos());

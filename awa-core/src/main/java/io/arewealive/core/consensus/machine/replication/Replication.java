@@ -326,11 +326,19 @@ public final class Replication implements MachinePart {
         routing.sendRaft(send.to(), send.message());
     }
 
+    private void votersApplied(Membership next) {
+        if (context.member().isCaughtUp() && next.usesDatabase() != appliedMembership.usesDatabase()) {
+            context.emit(new Effect.LogLine(
+                    Severity.INFO, "the database " + (next.usesDatabase() ? "joins" : "has left") + " the quorum"));
+        }
+        appliedMembership = next;
+        duties.votersApplied();
+    }
+
     private void apply(Entry entry) {
         snapshotSchedule.applied(entry);
         if (entry.kind() == Entry.Kind.MEMBERSHIP) {
-            appliedMembership = RaftCodec.membershipOf(entry);
-            duties.votersApplied();
+            votersApplied(RaftCodec.membershipOf(entry));
         }
         Applied applied = decode(
                 "entry " + entry.index() + " of the log", () -> context.state().apply(entry, appliedMembership));
@@ -373,7 +381,7 @@ public final class Replication implements MachinePart {
         context.emit(new Effect.KeysRestored(context.state().kv().totals().revision()));
         submissions.restored();
         databaseUpdates.restored();
-        if (context.raft().applied() > replayThrough) {
+        if (context.raft().applied() > replayThrough && !isNewNode) {
             reportMissedEvents(eventsBefore);
         }
         context.changes().tableChanged();

@@ -12,6 +12,7 @@ import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.step.LeaseMessage.LeaderSilence;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.simulation.LocalCluster;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -82,7 +83,7 @@ class LeaderSilencesTest {
                 true,
                 Map.of(),
                 Map.of(),
-                new RaftView.Database(false, false, false, false, Optional.empty()));
+                new RaftView.Database(false, false, false, false, List.of(), Optional.empty()));
         return new MachineContext(
                 cluster.setup(cluster.start(1, true)),
                 new ClusterState(LocalCluster.CLUSTER),
