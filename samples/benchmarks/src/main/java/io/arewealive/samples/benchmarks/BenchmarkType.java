@@ -28,6 +28,8 @@ enum BenchmarkType {
     IDLE,
     /** Reads and writes of the key-value store. */
     KV,
+    /** Writes with a database in the quorum. */
+    DATABASE,
     /** Failover between three services after a crash of the leader. */
     LEAD,
     /** Failover between three services when the leader hangs or is isolated from the network. */
@@ -51,7 +53,8 @@ enum BenchmarkType {
 
     /** Returns the benchmarks that run if the option {@code --only} is missing. */
     static Set<BenchmarkType> defaults() {
-        return EnumSet.complementOf(EnumSet.of(LEAD, STALL, SERVICES, CHECKS, BUSY, CROWD, JMH, BEANS, SNMP, HTTP));
+        return EnumSet.complementOf(
+                EnumSet.of(DATABASE, LEAD, STALL, SERVICES, CHECKS, BUSY, CROWD, JMH, BEANS, SNMP, HTTP));
     }
 
     static Set<BenchmarkType> parse(String text) {

@@ -74,6 +74,7 @@ public final class Benchmarks {
             case HEAL -> new NetworkPartitionBenchmark(context)::measure;
             case JOIN -> new JoinBenchmark(context)::measure;
             case IDLE -> new IdleFootprintBenchmark(context)::measure;
+            case DATABASE -> new DatabaseBenchmark(context)::measure;
             case KV -> new KeyValueBenchmark(context)::measure;
             case LEAD -> new LeaderFailoverBenchmark(context)::measureCrashes;
             case STALL -> new LeaderFailoverBenchmark(context)::measureStalls;

@@ -47,7 +47,7 @@ public final class KeyValueNode {
         }
     }
 
-    private static String execute(Awa awa, String... arguments) throws InterruptedException {
+    static String execute(Awa awa, String... arguments) throws InterruptedException {
         KeyValue keys = awa.keyValue();
         return switch (arguments[0]) {
             case "write" -> runLoad(arguments, key -> keys.set(key, VALUE).isDone());
@@ -59,7 +59,7 @@ public final class KeyValueNode {
         };
     }
 
-    private static String runLoad(String[] arguments, java.util.function.Predicate<String> operation)
+    static String runLoad(String[] arguments, java.util.function.Predicate<String> operation)
             throws InterruptedException {
         int keys = Integer.parseInt(arguments[3]);
         return LoadResult.measure(
