@@ -265,7 +265,7 @@ public final class LocalCluster {
     public Duration stop(int... numbers) {
         Map<Integer, Long> tokens = new TreeMap<>();
         IntStream.of(numbers).forEach(number -> tokens.put(number, request(number, this::leave)));
-        return runUntil(Duration.ofSeconds(5), "the nodes have left", () -> {
+        return runUntil(Duration.ofSeconds(4), "the nodes have left", () -> {
             tokens.forEach((number, token) -> {
                 if (host(number).isUp() && host(number).answers.containsKey(token)) {
                     database.ifPresent(each -> each.deregister(host(number)));

@@ -127,7 +127,7 @@ public final class SimDatabase extends SimStorage {
     }
 
     /** Restores the content that the table had this many requests ago. */
-    public void goBack(int count) {
+    private void goBack(int count) {
         Backup backup = backups.get(backups.size() - count);
         restores++;
         rows.clear();

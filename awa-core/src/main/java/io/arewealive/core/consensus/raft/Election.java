@@ -283,16 +283,9 @@ final class Election {
     }
 
     private void sendToOthers(RaftMessage message) {
-        Membership membership = replica.membership();
-        membership.voters().forEach(node -> sendUnlessSelf(node, message));
-        membership.outgoing().stream()
-                .filter(node -> !membership.voters().contains(node))
-                .forEach(node -> sendUnlessSelf(node, message));
-    }
-
-    private void sendUnlessSelf(NodeId node, RaftMessage message) {
-        if (!node.equals(replica.self)) {
-            replica.out.send(node, message);
-        }
+        replica.membership()
+                .allVoters()
+                .filter(node -> !node.equals(replica.self))
+                .forEach(node -> replica.out.send(node, message));
     }
 }

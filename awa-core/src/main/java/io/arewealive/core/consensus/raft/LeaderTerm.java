@@ -317,8 +317,7 @@ final class LeaderTerm {
             }
         });
         followers.keySet().removeIf(node -> !membership.isVoter(node));
-        membership.voters().forEach(this::follow);
-        membership.outgoing().forEach(this::follow);
+        membership.allVoters().forEach(this::follow);
     }
 
     private void follow(NodeId node) {

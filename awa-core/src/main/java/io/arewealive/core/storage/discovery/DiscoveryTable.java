@@ -85,7 +85,7 @@ public final class DiscoveryTable {
 
     /** Returns one row. */
     public Optional<DiscoveryRow> find(String key) throws SQLException {
-        return list().stream().filter(row -> row.key().equals(key)).findFirst();
+        return DiscoveryRow.find(list(), key);
     }
 
     /** Returns a row, and inserts it with revision 1 if it is missing. Concurrent callers receive the same row. */

@@ -22,7 +22,7 @@ final class CopiedInstances {
     /** The senders that have no database, or run an earlier version. */
     private final Set<NodeId> exempt = BoundedMap.set(MAX_SENDERS);
 
-    /** The nodes whose rows this node has seen. A restore does not make them strangers. */
+    /** The nodes whose rows this node has seen. They stay accepted if a restore removes those rows. */
     private final Set<NodeId> registered = BoundedMap.set(MAX_SENDERS);
 
     /** When each sender without a row was first heard. */
@@ -62,10 +62,11 @@ final class CopiedInstances {
         if (hasNoDatabase(message)) {
             exempt.add(from);
         }
-        if (isKnown(from)
-                || !(message instanceof Message.Join)
-                || !context.member().inCluster()) {
-            return !isKnown(from);
+        if (isKnown(from)) {
+            return false;
+        }
+        if (!(message instanceof Message.Join) || !context.member().inCluster()) {
+            return true;
         }
         if (!view.isCurrent() && !isMissing) {
             return false; // after a change of the password, only new instances reach the database

@@ -230,10 +230,9 @@ public final class TwoNodeQuorum implements MachinePart {
     /** Returns the other voter if there are exactly two. During a change of voters, returns it if the record applies to one of the two sets. */
     private Optional<NodeId> other() {
         Membership current = context.raft().membership();
-        for (Membership each : List.of(
-                Membership.of(current.voters(), current.rule()),
-                Membership.of(current.outgoing(), current.outgoingRule()))) {
-            Set<NodeId> voters = each.usesDatabase() ? Set.of() : each.voters();
+        Set<NodeId> incoming = current.rule() == QuorumRule.MAJORITY ? current.voters() : Set.of();
+        Set<NodeId> outgoing = current.outgoingRule() == QuorumRule.MAJORITY ? current.outgoing() : Set.of();
+        for (Set<NodeId> voters : List.of(incoming, outgoing)) {
             boolean isMeant =
                     !current.isJoint() || record.filter(it -> it.isOf(voters)).isPresent();
             if (voters.size() == 2 && voters.contains(context.self()) && isMeant) {

@@ -113,14 +113,10 @@ final class VoterSelection {
         if (wanted.isEmpty() && stops) {
             wanted.add(context.self());
         }
-        return Membership.of(
-                wanted,
-                (stops
-                                        && setting != QuorumSetting.INSTANCES
-                                        && !context.raft().database().isLate())
-                                || hasUntried
-                        ? QuorumRule.DATABASE
-                        : setting.ruleFor(wanted.size()));
+        boolean handsOver = stops
+                && setting != QuorumSetting.INSTANCES
+                && !context.raft().database().isLate();
+        return Membership.of(wanted, handsOver || hasUntried ? QuorumRule.DATABASE : setting.ruleFor(wanted.size()));
     }
 
     private Optional<Set<NodeId>> selectMajority(List<NodeId> candidates, Set<NodeId> leaving, int max) {

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Selects the nodes that this node monitors itself, and those to which it sends heartbeats. Called from the node's loop only.
@@ -183,7 +182,8 @@ final class Neighbours {
     private List<NodeId> fellowVoters() {
         Membership membership = context.raft().membership();
         return membership.isVoter(context.self())
-                ? Stream.concat(membership.voters().stream(), membership.outgoing().stream())
+                ? membership
+                        .allVoters()
                         .filter(context.liveness().nodes()::contains)
                         .toList()
                 : List.of();
