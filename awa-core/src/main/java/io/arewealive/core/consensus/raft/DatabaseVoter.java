@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.raft;
 
+import io.arewealive.node.NodeId;
 import java.util.Optional;
 
 /**
@@ -170,12 +171,12 @@ final class DatabaseVoter {
                 || (isBehind() && replica.log.membershipAt(replica.commit()).isOpen());
     }
 
-    /** Returns whether the leader of this node has continued a log without entries that are committed here. */
-    boolean showsConflict() {
-        return hasOtherHistory()
-                && replica.leader.isPresent()
-                && head.flatMap(LogHead::owner).equals(replica.leader)
-                && !replica.isLeader();
+    /** Returns whether this leader has continued a log without entries that are committed here. */
+    boolean showsConflict(Optional<NodeId> leader) {
+        return leader.isPresent()
+                && !replica.isLeader()
+                && hasOtherHistory()
+                && head.flatMap(LogHead::owner).equals(leader);
     }
 
     /** A restored database must not give out a term twice. Terms therefore follow the clock, or take random steps while they are ahead of it. */

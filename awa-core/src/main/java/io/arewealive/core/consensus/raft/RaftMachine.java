@@ -218,7 +218,7 @@ public final class RaftMachine {
     private void databaseRead(RaftInput.DatabaseRead read) {
         boolean wasVacant = replica.database.isVacant();
         replica.database.read(read);
-        if (replica.database.showsConflict()) {
+        if (replica.database.showsConflict(replica.leader)) {
             halt(describeConflict(replica.leader.orElseThrow()));
         } else if (replica.database.isVacant() && (!wasVacant || replica.role == replica.passiveRole())) {
             campaignSoon();
@@ -325,7 +325,7 @@ public final class RaftMachine {
             return;
         }
         enterTerm(reply.term());
-        if (!puller.receive(from, reply)) {
+        if (!puller.receive(from, reply) || replica.database.showsConflict(reply.leader())) {
             halt(describeConflict(from));
         }
     }
@@ -551,7 +551,7 @@ public final class RaftMachine {
     private static String describeConflict(NodeId from) {
         return "the log of node " + from
                 + " conflicts with entries committed on this node; one of the two data directories is damaged"
-                + " or belongs to another cluster";
+                + " or belongs to another cluster, or the database was restored";
     }
 
     private void reportChanges() {

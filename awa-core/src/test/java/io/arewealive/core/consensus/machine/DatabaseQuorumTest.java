@@ -18,6 +18,7 @@ import io.arewealive.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -298,6 +299,30 @@ class DatabaseQuorumTest {
 
         cluster.settle(SOON, 2);
         assertTrue(has(2, "first"));
+    }
+
+    @Test
+    void formerVoterNamesTheConflictWithARestoredLog() {
+        database.quorum = QuorumSetting.DATABASE;
+        form(1);
+        var rows = Map.copyOf(database.rows);
+        var blocks = Map.copyOf(database.blocks);
+        database.start(2);
+        cluster.run(SOON);
+        IntStream.range(0, 50).forEach(number -> assertTrue(write(1, "key" + number)));
+        database.disconnect(2);
+        cluster.cut(2, 3);
+        lose(1);
+        database.rows.putAll(rows);
+        database.blocks.putAll(blocks);
+        database.start(3);
+        cluster.run(SOON);
+
+        cluster.heal();
+        database.cutOff.clear();
+        cluster.run(LONG);
+
+        assertProblem(2, "conflicts with entries committed on this node");
     }
 
     @Test
