@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jgroups.Address;
 
 /**
- * Tracks which connections belong to members of the view, and closes those of former members.
+ * Tracks which connections belong to members of the view, and closes those of lost nodes.
  *
  * <p>The connection to a node that has left the view is closed only if this node considers it lost, too: the view may come from a node that receives
  * less, and other nodes take a closed connection as a hint that the process has ended. Thread-safe.
@@ -52,7 +52,7 @@ final class MemberConnections {
             current.addAll(connections.memberPeers());
             former.removeAll(current);
         }
-        closeLost();
+        takeLost().forEach(connections::disconnect);
     }
 
     /** Replaces the nodes that this node considers lost, and returns those that are new among them. Closes nothing. */
@@ -64,20 +64,15 @@ final class MemberConnections {
     }
 
     /**
-     * Closes the connections to lost nodes outside the view. A node may have connected again after a partition, and be lost again before the
-     * views have merged. Its connection would then stall until the next retransmission of TCP, long after the network has healed.
+     * Closes the connections to lost nodes, which would otherwise stall until the next retransmission of TCP, long after the network has healed.
+     * That includes members of the view: they stay in it as long as its coordinator reaches them.
      */
     void closeLost(Set<NodeId> newlyLost) {
-        List<Address> peers = connections.peersOf(newlyLost);
-        synchronized (this) {
-            former.addAll(peers);
-            former.removeAll(current);
-        }
-        closeLost();
-    }
-
-    private void closeLost() {
-        takeLost().forEach(connections::disconnect);
+        Set<Address> gone = new HashSet<>(takeLost());
+        connections.peersOf(newlyLost).stream()
+                .filter(peer -> areAllLost(peer) || !connections.isConnectedTo(peer))
+                .forEach(gone::add);
+        gone.forEach(connections::disconnect);
     }
 
     private synchronized List<Address> takeLost() {

@@ -29,12 +29,11 @@ class MemberConnectionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void closesConnectionWhenNodeIsBothOutsideTheViewAndLost(boolean leavesFirst) {
-        List<Runnable> steps = List.of(() -> setInView(false), () -> lose(node));
-
-        steps.get(leavesFirst ? 0 : 1).run();
+    void closesConnectionOnlyWhenNodeIsLost(boolean isInView) {
+        setInView(isInView);
         assertEquals(List.of(), transport.disconnected);
-        steps.get(leavesFirst ? 1 : 0).run();
+
+        lose(node);
 
         assertEquals(List.of(peer), transport.disconnected);
     }
@@ -57,7 +56,6 @@ class MemberConnectionsTest {
         assertFalse(connections.isMember(peer));
 
         setInView(true);
-        lose(node);
 
         assertTrue(connections.isMember(peer));
         assertEquals(List.of(), transport.disconnected);

@@ -74,6 +74,17 @@ class PartitionIT {
         }
     }
 
+    /** Neither node coordinates the view, so both stay in it. TCP would retransmit about 13 and 26 seconds after the cut. */
+    @Test
+    void cutBetweenTwoFollowersHealsInTime() throws Exception {
+        try (var hosts = new Hosts(home, 3)) {
+            startThree(hosts);
+            hosts.network().cut(2, 3);
+            await().pollDelay(Duration.ofSeconds(16)).atMost(Box.LONGEST).until(() -> true);
+            hosts.heal();
+        }
+    }
+
     private static void assertReportsMissingQuorum(Box.Result status) {
         assertEquals(2, status.code(), status::toString);
         assertTrue(status.out().contains("no quorum: 1 of 3 voters can be reached"), status::toString);
