@@ -819,7 +819,7 @@
       <properties>
         <test.only>netns</test.only>
         <test.excluded></test.excluded>
-        <test.server-forks>3</test.server-forks>
+        <test.server-forks>2</test.server-forks>
       </properties>
     </profile>
   </profiles>

@@ -245,6 +245,14 @@ zabbix_export:
           history: 2w
           trends: '0'
           value_type: LOG
+        - uuid: 3625dbfe208348c7a8793397ee7449e6
+          name: 'AWA: notification awaNodeFenced'
+          type: SNMP_TRAP
+          key: 'snmptrap["(29537\.0\.13|awaNodeFenced)([^0-9.]|$)"]'
+          delay: '0'
+          history: 2w
+          trends: '0'
+          value_type: LOG
       discovery_rules:
         - uuid: 5fc66986828e40398a2a8892b7885d4c
           name: 'AWA: nodes'
@@ -613,6 +621,14 @@ zabbix_export:
           name: 'AWA: notification awaJobRecovered'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.12|awaJobRecovered)([^0-9.]|$)"]'
+          delay: '0'
+          history: 2w
+          trends: '0'
+          value_type: LOG
+        - uuid: 643bb60fd9124f3d8d3ad9375efa3fa8
+          name: 'AWA: notification awaNodeFenced'
+          type: SNMP_TRAP
+          key: 'snmptrap["(29537\.0\.13|awaNodeFenced)([^0-9.]|$)"]'
           delay: '0'
           history: 2w
           trends: '0'

@@ -142,12 +142,14 @@ class TrapIT {
         try (var agent = new SnmpFace().open(awa)) {
             packageChanged(Severity.INFO, Map.of("state", "failing", "node", "web-1"));
             packageChanged(Severity.WARNING, Map.of("state", "failed", "node", "web-1"));
+            packageChanged(Severity.WARNING, Map.of("state", "halted", "node", "web-1", "fenced", "web-1"));
             packageChanged(Severity.INFO, Map.of("state", "starting", "node", "web-2"));
             packageChanged(Severity.INFO, Map.of("state", "running", "node", "web-2", "before", "web-1"));
 
             await("awaPackageMoved");
             assertEquals(1, received("awaPackageFailed"), this::log);
             assertEquals(1, received("awaPackageMoved"), this::log);
+            assertEquals(1, received("awaNodeFenced"), this::log);
             assertTrue(
                     log().matches("(?s).*awaPackageState.\\d+ = INTEGER: failed\\(8\\)\\s+"
                             + "AWA-MIB::awaPackageNode.\\d+ = STRING: web-1\\s.*"),

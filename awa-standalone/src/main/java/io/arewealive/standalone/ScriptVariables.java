@@ -2,15 +2,19 @@ package io.arewealive.standalone;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.agents.Resources;
 import io.arewealive.core.failover.packages.ControlFile;
 import io.arewealive.core.failover.packages.PackageDefinition;
 import io.arewealive.core.failover.packages.PackageVariables;
 import io.arewealive.core.process.ScriptForm;
+import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.UsualForms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 final class ScriptVariables {
 
     private static final int TIMEOUT_SECONDS = 10;
-    private static final Set<String> FLAGS = Set.of("failback", ControlFile.FENCE);
+    private static final Set<String> FLAGS = Set.of("failback", ControlFile.FENCE, PackageVariables.WATCHDOG);
 
     private final Path script;
     /** The variables of a control file; empty for a script. */
@@ -52,6 +56,33 @@ final class ScriptVariables {
             throw new CommandFailed(Exit.FAILED, String.valueOf(e.getMessage()));
         }
         this.script = script;
+        file.map(ControlFile::resources).filter(all -> !all.isEmpty()).ifPresent(this::inspect);
+        if (settings.keySet().stream().anyMatch(Resources::isKey)) {
+            throw new CommandFailed(
+                    Exit.FAILED,
+                    script + " has both resources and commands; remove start=, stop= and status=, or the resources");
+        }
+    }
+
+    /** Validates the resources, and replaces them with the time limits that their agents advise. */
+    private void inspect(List<Resource> resources) {
+        try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
+            Resource.Inspection found = Resources.inspect(resources, programs.exec());
+            if (!found.errors().isEmpty()) {
+                throw new CommandFailed(
+                        Exit.FAILED, script + ", " + found.errors().get(0));
+            }
+            found.warnings().forEach(each -> warnings.add(script + ", " + each));
+            settings.keySet().removeIf(Resources::isKey);
+            found.limits()
+                    .forEach((action, limit) -> settings.merge(
+                            action.variable(),
+                            Long.toString(Math.min(limit.toSeconds(), PackageVariables.MAX_SECONDS)),
+                            (chosen, advised) -> chosen.isEmpty() ? advised : chosen));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailed(Exit.FAILED, "interrupted while the agents were read; nothing was written");
+        }
     }
 
     private static ControlFile read(Path file) {
@@ -104,6 +135,7 @@ final class ScriptVariables {
     private Optional<String> findWithFlags(String variable) {
         return find(variable).map(value -> {
             if (!FLAGS.contains(variable)
+                    || (variable.equals(PackageVariables.WATCHDOG) && !settings.isEmpty())
                     || UsualForms.parseFlag(value.toLowerCase(Locale.ROOT)).isPresent()) {
                 return value;
             }

@@ -3,7 +3,6 @@ package io.arewealive.core.node;
 import io.arewealive.StartException;
 import io.arewealive.ask.Questions;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.base.values.IpPrefix;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.failover.hook.ScriptDriver;
 import io.arewealive.core.failover.leadership.ControllerContext;
@@ -23,6 +22,7 @@ import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.CheckSettings;
 import io.arewealive.core.settings.DriverSettings;
 import io.arewealive.core.settings.ExecSettings;
+import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.core.settings.WorkerSettings;
 import io.arewealive.event.Events;
 import io.arewealive.failover.Driver;
@@ -131,21 +131,21 @@ final class Controllers {
             leaderships.leadership(LeadershipStatus.MASTER);
         }
         if (runsPackages(config)) {
-            var place = new PackageController.Place(
-                    config.setting("awa.packages").map(Path::of), packageNetworks(config), markerDirectory);
-            packages = Optional.of(closing.add(
-                    new PackageController(threads, place, leaderships, exec, context, starts.numbers()::contains)));
+
+            packages = Optional.of(closing.add(new PackageController(
+                    threads,
+                    PackageSettings.of(config),
+                    markerDirectory,
+                    leaderships,
+                    exec,
+                    context,
+                    starts.numbers()::contains)));
         }
         DriverSettings.of(config).forEach(this::addDriver);
     }
 
     static boolean runsPackages(AwaConfig config) {
-        return config.setting("awa.packages").isPresent()
-                || !packageNetworks(config).isEmpty();
-    }
-
-    private static List<IpPrefix> packageNetworks(AwaConfig config) {
-        return IpPrefix.list(config.setting("awa.packages.networks").orElse(""));
+        return PackageSettings.of(config).isEnabled();
     }
 
     /** Returns the problems of packages and hooks that only this node knows. */

@@ -12,14 +12,18 @@ public final class ExitDescriptions {
      * output.
      */
     public static String describe(Execution execution) {
-        String how = switch (execution.outcome()) {
+        return outcome(execution) + lastLine(execution.err().isBlank() ? execution.out() : execution.err());
+    }
+
+    /** Returns the same without the output. */
+    public static String outcome(Execution execution) {
+        return switch (execution.outcome()) {
             case DONE -> "succeeded";
             case FAILED -> "ended with exit code " + execution.exitCode().orElseThrow();
             case TIMED_OUT -> "timed out and was killed";
             case LEFT_OVER -> "timed out, and not all of its processes could be killed";
             case NOT_BEGUN -> "could not be started";
         };
-        return how + lastLine(execution.err().isBlank() ? execution.out() : execution.err());
     }
 
     /** Returns a colon and the last line that is not blank; an empty string if there is none. */

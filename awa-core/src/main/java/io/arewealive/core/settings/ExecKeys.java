@@ -10,6 +10,7 @@ import java.util.List;
 final class ExecKeys {
 
     static final String COMMANDS = "awa.exec.commands.";
+    static final String DEFAULT_WATCHDOG = "/dev/watchdog";
     static final KeySpec<ExecMode> MODE = KeySpec.of(
                     "awa.exec.mode",
                     ValueTypes.choice(ExecMode.class),
@@ -40,9 +41,24 @@ final class ExecKeys {
             ValueTypes.listOf(ValueTypes.network()),
             "Networks from which this node may be assigned service addresses of packages.");
 
+    static final KeySpec<Path> FENCE = KeySpec.of(
+            "awa.packages.fence",
+            ValueTypes.path("a file"),
+            "File with the fence agent of each node. A node that is lost with a package is then switched off.");
+    static final KeySpec<Path> WATCHDOG = KeySpec.of(
+                    "awa.packages.watchdog",
+                    ValueTypes.path("a device"),
+                    "Watchdog of this host, which only packages with watchdog=yes use.")
+            .documentedDefault(DEFAULT_WATCHDOG);
+    static final KeySpec<Duration> WATCHDOG_TIMEOUT = KeySpec.of(
+                    "awa.packages.watchdog.timeout",
+                    ValueTypes.duration("2s", "10m"),
+                    "Time after which the watchdog resets this host unless it is fed.")
+            .defaultsTo("5s");
+
     private ExecKeys() {}
 
     static List<KeySpec<?>> all() {
-        return List.of(MODE, ARGV, USER, TIMEOUT, PACKAGES, NETWORKS);
+        return List.of(MODE, ARGV, USER, TIMEOUT, PACKAGES, NETWORKS, FENCE, WATCHDOG, WATCHDOG_TIMEOUT);
     }
 }

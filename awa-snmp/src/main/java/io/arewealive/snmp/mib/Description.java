@@ -171,7 +171,12 @@ final class Description {
                         12,
                         "awaJobRecovered",
                         "The problem that awaJobFailed reported is over.",
-                        about("awaJobName", "awaJobState")));
+                        about("awaJobName", "awaJobState")),
+                new NotificationType(
+                        13,
+                        "awaNodeFenced",
+                        "A node was fenced so that another one can run a package, or its fence was given up without a result; see awaEventMessage.",
+                        about("awaPackageName")));
     }
 
     private static List<String> about(String... objects) {

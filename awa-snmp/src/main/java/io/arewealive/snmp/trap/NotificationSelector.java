@@ -85,6 +85,9 @@ final class NotificationSelector {
 
     /** Selects only packages that run on another node than before, or may need attention. All other steps are in the event table. */
     private static Optional<String> ofPackage(Event event) {
+        if (event.details().containsKey("fenced")) {
+            return Optional.of("awaNodeFenced");
+        }
         if (event.severity() != Severity.INFO) {
             return Optional.of("awaPackageFailed");
         }

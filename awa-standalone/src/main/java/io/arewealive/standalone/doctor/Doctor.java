@@ -1,7 +1,6 @@
 package io.arewealive.standalone.doctor;
 
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Runs all checks, one after the other. A check that fails with an exception is reported, and the others continue. */
@@ -11,6 +10,8 @@ public final class Doctor {
             new Check("software", SoftwareCheck::findings),
             new Check("limits", LimitsCheck::findings),
             new Check("packages", PackagesCheck::findings),
+            new Check("resources", ResourcesCheck::findings),
+            new Check("fence", FenceCheck::findings),
             new Check("processes", InitCheck::findings),
             new Check("network", AddressesCheck::findings),
             new Check("port", PortCheck::findings),
@@ -21,7 +22,12 @@ public final class Doctor {
 
     private Doctor() {}
 
-    private record Check(String subject, Function<DoctorContext, List<Finding>> findings) {}
+    private record Check(String subject, Examination findings) {}
+
+    @FunctionalInterface
+    private interface Examination {
+        List<Finding> apply(DoctorContext context) throws InterruptedException;
+    }
 
     /** Returns all findings, in the order of the checks. */
     public static List<Finding> examine(DoctorContext context) {
@@ -31,6 +37,9 @@ public final class Doctor {
     private static Stream<Finding> run(Check check, DoctorContext context) {
         try {
             return check.findings().apply(context).stream();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Stream.of(Finding.warn(check.subject(), "the check was interrupted", "repeat it"));
         } catch (RuntimeException e) {
             return Stream.of(
                     Finding.warn(check.subject(), "the check failed: " + e, "this is a defect, please" + " report it"));

@@ -1,5 +1,6 @@
 package io.arewealive.standalone.doctor;
 
+import io.arewealive.core.failover.agents.FenceFile;
 import io.arewealive.core.failover.packages.ControlDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,9 @@ final class PackagesCheck {
                     .forEach(each -> found.add(Finding.fail(
                             SUBJECT,
                             each.message(),
-                            "this server does not start the package until the file is corrected")));
+                            each.key().equals(FenceFile.SETTING)
+                                    ? "this server cannot fence with it until it is corrected"
+                                    : "this server does not start the package until the file is corrected")));
             files.warnings().forEach(each -> found.add(Finding.warn(SUBJECT, each.toString(), "")));
         });
         found.addAll(addresses(context));

@@ -49,7 +49,7 @@ final class Namespaces implements AutoCloseable {
                 "this needs iproute2, and network namespaces and bridges, which a container may be denied: " + why);
     }
 
-    private static String name(int number) {
+    static String name(int number) {
         return BRIDGE + "-" + number;
     }
 

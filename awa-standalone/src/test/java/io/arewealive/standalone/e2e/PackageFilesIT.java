@@ -42,7 +42,7 @@ class PackageFilesIT {
             awaitText(() -> first.awa("package", "status").out(), "running");
             awaitText(first::log, "is not in UTF-8");
 
-            String cause = "db-2 cannot use its control file, and does not start it: " + second.directory();
+            String cause = "db-2 does not start it: " + second.directory();
             awaitText(() -> first.awa("status").out(), cause);
             awaitText(() -> second.awa("status").out(), cause);
             Box.Result refused = second.awa("config", "check");
@@ -51,7 +51,7 @@ class PackageFilesIT {
 
             write(second, FILE.replace("touch on", "touch \\\"" + second.directory() + "/on\\\""));
             await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertFalse(first.awa("status").out().contains("cannot use")));
+                    .untilAsserted(() -> assertFalse(first.awa("status").out().contains("does not start it")));
             Box.Result checked = second.awa("config", "check");
             assertEquals(0, checked.code(), checked::toString);
             assertTrue(checked.err().contains(BACKSLASH), checked::toString);

@@ -19,6 +19,8 @@ record CallResult(Kind kind, String message) {
         IMPAIRED,
         /** The status command of a probe has said neither that the package runs nor that it is stopped. */
         INCONCLUSIVE,
+        /** A probe has found the package stopped, but this host cannot run it. */
+        UNFIT,
         FAILED
     }
 

@@ -1,6 +1,9 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.agents.Resources;
+import io.arewealive.core.process.ShellText;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -10,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,18 +24,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A properties file with shell commands, which replaces a control script for simple packages.
+ * A properties file with shell commands or resources, which replaces a control script.
  *
  * @param properties all properties, by their names in lower case
  * @param doubts why a command may not do what its author intended, by its name
  * @param notices what else is unusual in the file
+ * @param resources in the order in which they start; none if the file has commands
  */
-public record ControlFile(Map<String, String> properties, Map<String, String> doubts, List<String> notices) {
+public record ControlFile(
+        Map<String, String> properties, Map<String, String> doubts, List<String> notices, List<Resource> resources) {
 
     /** The file name extension after the name of the package. */
     public static final String EXTENSION = ".properties";
 
-    /** The required properties. */
+    /** The properties that a file without resources needs. */
     public static final List<String> REQUIRED = List.of("start", "stop", "status");
 
     /** The optional property for fencing. */
@@ -60,6 +66,7 @@ public record ControlFile(Map<String, String> properties, Map<String, String> do
         properties = Map.copyOf(properties);
         doubts = Map.copyOf(doubts);
         notices = List.copyOf(notices);
+        resources = List.copyOf(resources);
     }
 
     /** Returns whether the file is a control file and not a control script. */
@@ -90,8 +97,9 @@ public record ControlFile(Map<String, String> properties, Map<String, String> do
         String text = SmallFile.lenientText(bytes);
         Set<String> repeated = new TreeSet<>();
         Map<String, String> all = parse(file, withBackslashes(text), repeated);
+        List<Resource> resources = resources(file, all, repeated, notices);
         for (String word : REQUIRED) {
-            if (all.getOrDefault(word, "").isEmpty()) {
+            if (resources.isEmpty() && all.getOrDefault(word, "").isEmpty()) {
                 throw new IOException(file + " does not contain " + word + "=; add it with the shell command"
                         + (isText ? "" : ", and save the file in UTF-8"));
             }
@@ -105,7 +113,37 @@ public record ControlFile(Map<String, String> properties, Map<String, String> do
         }
         repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and " + name + "="
                 + all.get(name) + " applies; keep one line"));
-        return new ControlFile(all, doubts(file, all, parse(file, text, new TreeSet<>())), notices);
+        return new ControlFile(all, doubts(file, all, parse(file, text, new TreeSet<>())), notices, resources);
+    }
+
+    private static List<Resource> resources(
+            Path file, Map<String, String> all, Set<String> repeated, List<String> notices) throws IOException {
+        Optional<String> first =
+                all.keySet().stream().filter(key -> key.startsWith("resource")).findFirst();
+        if (first.isEmpty()) {
+            return List.of();
+        }
+        if (REQUIRED.stream().anyMatch(all::containsKey)) {
+            String both = file + " contains " + first.get()
+                    + "= beside start=, stop= or status=; keep either the resources or the commands";
+            if (!all.keySet().containsAll(REQUIRED)) {
+                throw new IOException(both);
+            }
+            notices.add(both);
+            return List.of();
+        }
+        for (String key : all.keySet()) { // a resource that is left out may be the disk of the others
+            if (key.startsWith("resource") && (repeated.contains(key) || !Resources.isKey(key))) {
+                throw new IOException(
+                        file + " contains " + key + "=" + (repeated.contains(key) ? " more than once" : "")
+                                + "; number the lines resource_1, resource_2 and so on");
+            }
+        }
+        try {
+            return Resources.parse(packageName(file), all);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + " contains " + e.getMessage(), e);
+        }
     }
 
     /** Of several lines with one name the last applies, but none in another case replaces one in lower case. */
@@ -192,7 +230,7 @@ public record ControlFile(Map<String, String> properties, Map<String, String> do
         String written = properties.getOrDefault(word, "true");
         String line = written.contains("systemctl") ? EXACT_SYSTEMCTL + written : written;
         return word.equals("status")
-                ? "sh -c " + ControlScript.quoted(line) + "; code=$?; [ $code -ne 3 ] || exit " + ControlScript.STOPPED
+                ? "sh -c " + ShellText.quoted(line) + "; code=$?; [ $code -ne 3 ] || exit " + ControlScript.STOPPED
                         + "; exit $code"
                 : line;
     }

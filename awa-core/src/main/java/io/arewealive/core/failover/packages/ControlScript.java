@@ -1,6 +1,9 @@
 package io.arewealive.core.failover.packages;
 
+import static io.arewealive.core.process.ShellText.quoted;
+
 import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.core.settings.FileOwnerCheck;
@@ -102,23 +105,26 @@ record ControlScript(String name, Path file, String node, Optional<ControlFile> 
 
     @Override
     public String stopLine(PackageToken run) {
-        return "cd " + quoted(Path.of("").toAbsolutePath().toString()) + " 2>/dev/null; export AWA_PACKAGE="
-                + quoted(name)
-                + " AWA_NODE=" + quoted(node) + " AWA_TOKEN=" + run.token() + " AWA_BEFORE="
-                + quoted(run.before().orElse("")) + "; "
+        return "cd " + quoted(Path.of("").toAbsolutePath().toString()) + " 2>/dev/null; " + exports(run)
                 + "wait=''; [ -n \"$AWA_LOOK\" ] || ! " + shell("stop") + " || wait=1; "
                 + "while :; do " + shell("status") + "; [ $? -ne " + STOPPED + " ] || exit 0; "
                 + "[ -n \"$wait\" ] || exit 1; sleep 0.1; done";
+    }
+
+    /** Returns the beginning of a shell command that sets the variables of a run. */
+    String exports(PackageToken run) {
+        return "export AWA_PACKAGE=" + quoted(name) + " AWA_NODE=" + quoted(node) + " AWA_TOKEN=" + run.token()
+                + " AWA_BEFORE=" + quoted(run.before().orElse("")) + "; ";
+    }
+
+    @Override
+    public List<Resource> resources() {
+        return lines.map(ControlFile::resources).orElse(List.of());
     }
 
     private String shell(String word) {
         return lines.isEmpty()
                 ? quoted(file.toString()) + " " + word
                 : "sh -c " + quoted(lines.get().line(word));
-    }
-
-    /** Quotes a text as a single word for a shell. */
-    static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -92,6 +92,12 @@ record ImpliedPresence(
                 new Presence.Host(id, name, "", 0),
                 State.STARTED,
                 0,
-                new Presence.Run(token, definition.freezes(), definition.fences(), stoppedDigest, failureDigest));
+                new Presence.Run(
+                        token,
+                        definition.freezes(),
+                        definition.fences(),
+                        HostGuard.NONE,
+                        stoppedDigest,
+                        failureDigest));
     }
 }

@@ -23,6 +23,12 @@ interface LocalNode {
     /** Returns whether the control on this node has a fence command. Every script counts as having one. */
     boolean hasFence();
 
+    /** Returns what guards a run on this node. */
+    HostGuard guard(PackageDefinition definition);
+
+    /** Returns how long the fence agent of a node may take. */
+    Duration agentLimit(String node);
+
     /** Returns why the control script on this node cannot be used, if it has one. */
     Optional<String> defect();
 

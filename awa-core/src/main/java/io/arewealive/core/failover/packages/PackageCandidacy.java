@@ -41,7 +41,9 @@ final class PackageCandidacy implements StoppableListener {
                         entered.options(),
                         this,
                         new LeadershipController.ExternalStop(
-                                this::stoppedDigest, definition.stopAllowance(), definition.freezes()));
+                                this::stoppedDigest,
+                                context.guard(definition).leaseExtension(definition),
+                                definition.freezes()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.process.NodeExec;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -25,7 +26,14 @@ record PackageContext(
         Function<PackageDefinition, StopSupervisorClient> supervisors,
         FormerSupervisors formerSupervisors,
         FinalReports finalReports,
+        Optional<FenceDevices> fenceDevices,
+        Watchdog watchdog,
         LongPredicate isOwnIncarnation,
         Predicate<String> runs,
         BooleanSupplier isClosing,
-        Runnable wakeUp) {}
+        Runnable wakeUp) {
+
+    HostGuard guard(PackageDefinition definition) {
+        return HostGuard.of(definition, fenceDevices.isPresent(), watchdog.resetTime());
+    }
+}

@@ -1,9 +1,11 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.exec.Execution;
 import java.time.Duration;
+import java.util.List;
 
 /** Starts, stops and checks a package on this node. */
 interface PackageControl {
@@ -37,5 +39,21 @@ interface PackageControl {
     /** Describes how a command has ended, as the end of a sentence. */
     default String describe(String word, Execution execution) {
         return ExitDescriptions.describe(execution) + (execution.isDone() ? "" : doubt(word));
+    }
+
+    /** Says what is wrong with a package that runs only in part. */
+    default String describeDegraded(Execution status) {
+        return "only a part of it runs";
+    }
+
+    /** Returns what to add to the message about a failed {@link #stopLine} with this output. */
+    default String describeStop(String output) {
+        String doubt = doubt("stop");
+        return ExitDescriptions.lastLine(output) + (doubt.isEmpty() ? doubt("status") : doubt);
+    }
+
+    /** Returns the resources, in the order in which they start; none if the package has commands instead. */
+    default List<Resource> resources() {
+        return List.of();
     }
 }

@@ -1,12 +1,13 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.base.values.IpPrefix;
+import io.arewealive.core.failover.agents.WatchdogDevice;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.leadership.Successors;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.guard.GuardEndpoint;
+import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
@@ -58,42 +59,26 @@ public final class PackageController implements AutoCloseable {
     private long refreshedNanos;
 
     /**
-     * The settings of this node for packages.
-     *
-     * @param scripts the directory of control scripts, each named like its package
-     * @param networks the networks whose service addresses this node may assign
-     * @param marks the working directory of the {@link StopSupervisor}
-     */
-    public record Place(Optional<Path> scripts, List<IpPrefix> networks, Path marks) {
-
-        /** Copies the list. */
-        public Place {
-            networks = List.copyOf(networks);
-        }
-
-        Path frozenMarks() {
-            return marks.resolve("frozen");
-        }
-    }
-
-    /**
      * Starts to manage packages.
      *
+     * @param marks the working directory of the {@link StopSupervisor}
      * @param isOwnIncarnation whether an incarnation is a start of this data directory
      */
     public PackageController(
             Threads threads,
-            Place place,
+            PackageSettings settings,
+            Path marks,
             LeadershipController controller,
             NodeExec exec,
             ControllerContext node,
             LongPredicate isOwnIncarnation) {
         this.threads = threads;
-        this.controls = new PackageControls(threads, place, exec);
+        this.controls = new PackageControls(threads, settings, exec);
+        Path frozenMarks = marks.resolve("frozen");
         Supplier<List<GuardEndpoint>> successors =
                 () -> Successors.of(node.snapshot().get(), controller.leadershipStates());
-        this.supervisor = new StopSupervisorClient(threads, place.marks(), successors);
-        this.frozenSupervisor = new StopSupervisorClient(threads, place.frozenMarks(), successors);
+        this.supervisor = new StopSupervisorClient(threads, marks, successors);
+        this.frozenSupervisor = new StopSupervisorClient(threads, frozenMarks, successors);
         this.thread = threads.restarting("awa-packages-" + threads.node(), this::run);
         this.context = new PackageContext(
                 threads,
@@ -101,8 +86,10 @@ public final class PackageController implements AutoCloseable {
                 node,
                 controller,
                 definition -> definition.freezes() ? frozenSupervisor : supervisor,
-                new FormerSupervisors(threads, List.of(place.marks(), place.frozenMarks())),
+                new FormerSupervisors(threads, List.of(marks, frozenMarks)),
                 new FinalReports(),
+                settings.fenceFile().map(file -> new FenceDevices(threads, exec, node, file)),
+                new Watchdog(threads, exec, new WatchdogDevice(settings.watchdog(), settings.watchdogTimeout()), marks),
                 isOwnIncarnation,
                 name -> executor(name).filter(each -> each.machine().hasRun()).isPresent(),
                 () -> closing,
@@ -146,6 +133,7 @@ public final class PackageController implements AutoCloseable {
         forEach((name, executor) -> {
             found.addAll(PackageProblems.unrecorded(name, executor.machine(), packages.status()));
             executor.defect()
+                    .or(executor.machine()::inability)
                     .ifPresent(why -> found.add(
                             PackageProblems.unusable(name, packages.status().viewer(), why)));
             executor.run().ifPresent(run -> runs.put(name, run.definition()));
@@ -154,6 +142,7 @@ public final class PackageController implements AutoCloseable {
                 executor.close();
             }
         });
+        context.fenceDevices().map(FenceDevices::problems).ifPresent(found::addAll);
         problems = found;
         running = runs;
         isWaiting = executors.values().stream().anyMatch(each -> each.machine().isWaiting());
@@ -231,5 +220,7 @@ public final class PackageController implements AutoCloseable {
                 last.definitions().keySet().stream().map(last::view).noneMatch(PackageView::mayRunHere);
         supervisor.close(isRecorded);
         frozenSupervisor.close(isRecorded);
+        context.watchdog().close();
+        context.fenceDevices().ifPresent(FenceDevices::close);
     }
 }

@@ -2,11 +2,16 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.base.values.IpPrefix;
-import io.arewealive.core.failover.packages.PackageController.Place;
+import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.agents.ResourceAction;
 import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,16 +23,19 @@ import java.util.Optional;
 final class PackageControls {
 
     private static final AsyncLogger LOG = AsyncLogger.of(PackageControls.class);
+    private static final int MAX_RESOURCES = 4_096;
 
     private final Threads threads;
-    private final Place place;
+    private final PackageSettings settings;
 
     private final AddressRights rights;
     private final Map<String, List<String>> logged = new HashMap<>();
+    private final Map<Resource, Map<ResourceAction, Duration>> advisedLimits =
+            Collections.synchronizedMap(new BoundedMap<>(MAX_RESOURCES));
 
-    PackageControls(Threads threads, Place place, NodeExec exec) {
+    PackageControls(Threads threads, PackageSettings settings, NodeExec exec) {
         this.threads = threads;
-        this.place = place;
+        this.settings = settings;
 
         this.rights = new AddressRights(exec);
     }
@@ -46,8 +54,8 @@ final class PackageControls {
         Optional<ControlScript> script = Optional.empty();
         Optional<String> defect;
         try {
-            if (definition.scripted() && place.scripts().isPresent()) {
-                script = ControlScript.find(place.scripts().get(), name, threads.node());
+            if (definition.scripted() && settings.scripts().isPresent()) {
+                script = ControlScript.find(settings.scripts().get(), name, threads.node());
             }
             defect = script.flatMap(ControlScript::refusal);
         } catch (IOException | RuntimeException e) { // whatever a file contains, it affects only its package
@@ -62,8 +70,10 @@ final class PackageControls {
         if (isMissing || refusal.isPresent()) {
             return new Found(Optional.empty(), defect);
         }
-        return new Found(
-                Optional.of(script.isPresent() ? script.get() : new AddressOnlyControl(name)), Optional.empty());
+        PackageControl control = script.<PackageControl>map(each ->
+                        each.resources().isEmpty() ? each : new ResourceControl(each, definition, advisedLimits))
+                .orElseGet(() -> new AddressOnlyControl(name));
+        return new Found(Optional.of(control), Optional.empty());
     }
 
     /**
@@ -73,7 +83,7 @@ final class PackageControls {
     private Optional<String> refusal(PackageDefinition definition) {
         return definition.addresses().stream()
                 .filter(each ->
-                        !IpPrefix.contain(place.networks(), each.prefix().address()))
+                        !IpPrefix.contain(settings.networks(), each.prefix().address()))
                 .findFirst()
                 .map(each -> "its address " + each.prefix().ip() + " is in no network that this node allows;"
                         + " add its network to awa.packages.networks, and restart the node")

@@ -35,8 +35,8 @@ sealed interface PackageDecision {
         long number();
     }
 
-    /** Checks whether the package is stopped, outside of a run. */
-    record Probe(long number, Duration timeout) implements Call {}
+    /** Checks whether the package is stopped, outside of a run, and then whether the watchdog works if it is needed. */
+    record Probe(long number, Duration timeout, boolean needsWatchdog) implements Call {}
 
     /** Calls the stop command outside of a run. */
     record StopStray(long number, Duration timeout) implements Call {}
@@ -59,6 +59,7 @@ sealed interface PackageDecision {
      * Ensures that another node does not run the package.
      *
      * @param token the fencing token of the node that waits for this; 0 if there is none
+     * @param byAgent whether the fence agent of the node does that, and not the control
      */
-    record Fence(long number, String node, long token, Duration timeout) implements Call {}
+    record Fence(long number, String node, long token, Duration timeout, boolean byAgent) implements Call {}
 }

@@ -20,6 +20,7 @@ import java.util.List;
  * @param constraints the relations to other packages
  * @param freezes whether the package continues without a quorum, in which case no other node takes over
  * @param fences whether the control script can ensure that another node does not run the package
+ * @param watchdog whether a host resets itself if it does not stop the package in time
  */
 public record PackageDefinition(
         Duration start,
@@ -34,7 +35,8 @@ public record PackageDefinition(
         List<String> nodes,
         PlacementConstraints constraints,
         boolean freezes,
-        boolean fences) {
+        boolean fences,
+        boolean watchdog) {
 
     /** The defaults for control scripts. */
     public static final PackageDefinition DEFAULT = new PackageDefinition(
@@ -50,10 +52,14 @@ public record PackageDefinition(
             List.of(),
             PlacementConstraints.NONE,
             false,
+            false,
             false);
 
     private static final int PREFERRED = 1_000;
-    private static final Duration ADDRESSES_REMOVED = Duration.ofMillis(150);
+
+    /** The shortest {@link #stopAllowance}. */
+    static final Duration ADDRESSES_REMOVED = Duration.ofMillis(150);
+
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /** Copies the lists. */
@@ -78,14 +84,15 @@ public record PackageDefinition(
                 this.nodes,
                 constraints,
                 freezes,
-                fences);
+                fences,
+                watchdog);
     }
 
     /** Returns a copy with these relations to other packages. */
     public PackageDefinition placed(PlacementConstraints how) {
         return new PackageDefinition(
-                start, stop, status, pace, prefer, failback, restarts, addresses, scripted, nodes, how, freezes,
-                fences);
+                start, stop, status, pace, prefer, failback, restarts, addresses, scripted, nodes, how, freezes, fences,
+                watchdog);
     }
 
     /**
@@ -106,6 +113,7 @@ public record PackageDefinition(
                 false,
                 nodes,
                 PlacementConstraints.NONE,
+                false,
                 false,
                 false);
     }

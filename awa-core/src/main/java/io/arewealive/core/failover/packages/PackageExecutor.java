@@ -1,9 +1,12 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.failover.agents.FenceAgent;
+import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.process.guard.CrashNotifier;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -43,7 +46,11 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
 
     /** Evaluates the rules, and begins to execute their decisions. */
     void update(PackageRules placement, PackageControls.Found current) {
+        List<Resource> former = resources();
         control = current.control().or(() -> control);
+        if (!resources().equals(former)) {
+            machine.resourcesChanged();
+        }
         defect = current.defect();
         for (Runnable result = results.poll(); result != null; result = results.poll()) {
             result.run();
@@ -60,6 +67,10 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         if (machine.isSettled()) {
             candidacy.ifPresent(PackageCandidacy::settle);
         }
+    }
+
+    private List<Resource> resources() {
+        return control.map(PackageControl::resources).orElse(List.of());
     }
 
     /** Tells the stop supervisor how to stop the current run, if that has changed. */
@@ -103,8 +114,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     }
 
     private SerialCalls.Call prepare(PackageDecision.Call call) {
-        var outside = new ControlCalls(
-                control.orElseThrow(), context.exec(), context.threads().node());
+        var outside = new ControlCalls(control.orElseThrow(), context);
         if (call instanceof PackageDecision.Probe probe) {
             return () -> outside.probe(probe);
         } else if (call instanceof PackageDecision.StopStray stop) {
@@ -155,6 +165,16 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     @Override
     public boolean hasFence() {
         return control.filter(PackageControl::hasFence).isPresent();
+    }
+
+    @Override
+    public HostGuard guard(PackageDefinition definition) {
+        return context.guard(definition);
+    }
+
+    @Override
+    public Duration agentLimit(String node) {
+        return context.fenceDevices().map(each -> each.limit(node)).orElse(FenceAgent.DEFAULT_LIMIT);
     }
 
     @Override

@@ -49,6 +49,11 @@ final class PackageMachine {
         results.put(number, result);
     }
 
+    /** Reports that the last probe was one of other resources. */
+    void resourcesChanged() {
+        probes.repeat();
+    }
+
     /** Reports the outcome of the last {@link PackageDecision.Write}. */
     void written(Outcome outcome) {
         if (outcome.isDone()) {
@@ -131,6 +136,11 @@ final class PackageMachine {
         return runs.stopProblem()
                 .or(() -> Optional.of(probes.problem())
                         .filter(any -> probes.finding() == ProbeRules.Finding.STOP_FAILED));
+    }
+
+    /** Returns why the last probe has ruled this node out. */
+    Optional<String> inability() {
+        return probes.inability();
     }
 
     /** Returns why the cluster refuses the records of this node, for example because the store is full. */

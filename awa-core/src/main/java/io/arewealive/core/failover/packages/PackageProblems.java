@@ -68,8 +68,8 @@ public final class PackageProblems {
         return new Problem(
                 Severity.WARNING,
                 "package " + name,
-                node + " cannot use its control file, and does not start it: " + why,
-                "correct the file on " + node + "; no restart is needed");
+                node + " does not start it: " + why,
+                "remove the cause on " + node + ", which tries again every few seconds");
     }
 
     /** Reminds operators that the last {@code awa package move} still applies. */
@@ -118,7 +118,7 @@ public final class PackageProblems {
                     String node = view.describe(each);
                     String remedy = (each.failedFences() > 0
                                             && view.namesake(each).isEmpty()
-                                    ? "repair the fence command, which is repeated; or "
+                                    ? "repair the fence, which is repeated; or "
                                     : "")
                             + view.row(each.node())
                                     .map(row -> (view.isLost(row.id()) ? "start " : "see the log of ") + node + "; or ")

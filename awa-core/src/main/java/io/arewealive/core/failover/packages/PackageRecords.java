@@ -43,7 +43,8 @@ public final class PackageRecords {
                             .put("together", definition.constraints().together())
                             .put("apart", definition.constraints().apart())
                             .put("quorumLoss", definition.freezes() ? FREEZE : "stop")
-                            .put("fence", definition.fences()),
+                            .put("fence", definition.fences())
+                            .putIfSet("watchdog", definition.watchdog()),
                     PackageRecords::definition)
             .named("plan");
 
@@ -105,7 +106,8 @@ public final class PackageRecords {
                 fields.texts("nodes"),
                 new PlacementConstraints(fields.texts("before"), fields.texts("together"), fields.texts("apart")),
                 fields.text("quorumLoss", "").equals(FREEZE),
-                fields.flag("fence", false));
+                fields.flag("fence", false),
+                fields.flag("watchdog", false));
     }
 
     private static Map<String, Instant> bans(RecordFields fields) {

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.packages;
 
-import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.exec.Execution;
 import io.arewealive.exec.Execution.ExecutionOutcome;
 import java.io.IOException;
@@ -86,6 +85,9 @@ final class PackageRun {
         if (isStopping) {
             return CallResult.failed("this node no longer holds the package");
         }
+        if (definition.watchdog()) {
+            context.watchdog().arm(token.number(), this::untilOthers);
+        }
         addresses = Optional.of(prepared);
         Optional<String> refusal = prepared.assign(start.isFormerSilent());
         if (refusal.isPresent()) {
@@ -125,7 +127,7 @@ final class PackageRun {
                             + status.err());
         }
         return status.exitCode().orElse(-1) == ControlScript.DEGRADED
-                ? CallResult.impaired("only a part of it runs")
+                ? CallResult.impaired(control.describeDegraded(status))
                 : CallResult.failed("its status command " + control.describe("status", status));
     }
 
@@ -166,9 +168,7 @@ final class PackageRun {
     }
 
     private String stopDetails(StopSupervisor supervisor) {
-        String doubt = control.doubt("stop");
-        return ExitDescriptions.lastLine(supervisor.output(token.number()))
-                + (doubt.isEmpty() ? control.doubt("status") : doubt);
+        return control.describeStop(supervisor.output(token.number()));
     }
 
     /** Returns when the package was stopped. The stop supervisor may have done that long before this process asked for it. */
@@ -188,6 +188,9 @@ final class PackageRun {
         synchronized (this) {
             registry = Optional.empty();
         }
+        if (definition.watchdog()) {
+            context.watchdog().release(token.number());
+        }
         supervisors.remove(this);
         hasEnded = true;
         return CallResult.OK;
@@ -203,7 +206,10 @@ final class PackageRun {
     }
 
     /** Applies a change of the control script, or of the runs that stop before this one. Does not wait for the stop supervisor. */
-    void update(PackageControl newControl, StopSupervisor.Order newOrder) {
+    void update(PackageControl found, StopSupervisor.Order newOrder) {
+        // With other parameters, an agent would stop something else, and report success.
+        PackageControl newControl =
+                found.resources().isEmpty() && control.resources().isEmpty() ? found : control;
         if (newControl.equals(control) && (isStopping || newOrder.equals(order))) {
             return;
         }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The input and the output of one evaluation of the rules of a package.
@@ -56,6 +57,24 @@ record PackageStep(
 
     boolean hasControl() {
         return placement.canRun().test(view.name());
+    }
+
+    /** Returns whether the node of a presence is fenced by its agent, and not by the control. */
+    boolean usesAgent(Presence presence) {
+        return presence.run().guard().byAgent()
+                || local.guard(view.definition()).byAgent();
+    }
+
+    /** Returns whether the success of a fence proves anything. A script that ignores the argument succeeds, too. */
+    boolean hasRealFence(Presence presence) {
+        return view.definition().fences() || usesAgent(presence);
+    }
+
+    /** Returns all packages but this one. */
+    Stream<PackageView> otherPackages() {
+        return placement.packages().definitions().keySet().stream()
+                .filter(name -> !name.equals(view.name()))
+                .map(placement.packages()::view);
     }
 
     /** Returns how long a stop may wait for the packages that stop before. */

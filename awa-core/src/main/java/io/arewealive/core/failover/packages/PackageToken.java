@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param before the name of the previous node, if known
  * @param run the value that marks all processes of this run, and no others on this host
  * @param closed the file that forbids this start when it exists
- * @param started the file to which the start writes its process id
+ * @param started the file to which the start of each resource adds its process id
  * @param addresses the file that lists the service addresses to remove after the run
  */
 record PackageToken(
@@ -39,7 +39,7 @@ record PackageToken(
      * forbids it either finds the id, or the start sees the mark and ends.
      */
     private static final String START_SCRIPT = "echo \"$$ ${" + ProgramRunner.GROUP_VARIABLE
-            + "-}\" >\"$1\"; [ ! -e \"$2\" ] || exit " + FORBIDDEN + "; shift 2; exec \"$@\"";
+            + "-}\" >>\"$1\"; [ ! -e \"$2\" ] || exit " + FORBIDDEN + "; shift 2; exec \"$@\"";
 
     /** Returns the number by which the stop supervisor distinguishes the runs of this node. */
     private static long number(long token, int attempt) {
@@ -72,6 +72,11 @@ record PackageToken(
 
     long number() {
         return number(token, attempt);
+    }
+
+    /** Returns the file that exists if this run is known not to have started the resource with this index. */
+    Path unstarted(int index) {
+        return started.resolveSibling(number() + ".unstarted-" + index);
     }
 
     /** Returns the environment variables that mark all processes of this run. */

@@ -21,8 +21,14 @@ import java.util.function.Function;
  */
 public final class PackageVariables {
 
+    /** The variable that asks for the watchdog. */
+    public static final String WATCHDOG = "watchdog";
+
+    /** The highest time limit. */
+    public static final int MAX_SECONDS = 3_600;
+
     private static final int MAX_ADDRESSES = 64;
-    private static final int MAX_SECONDS = 3_600;
+
     private static final int MAX_RESTARTS = 100;
 
     private final Function<String, Optional<String>> source;
@@ -75,7 +81,24 @@ public final class PackageVariables {
                 List.of(),
                 constraints(),
                 freezesOnQuorumLoss(),
-                flag(ControlFile.FENCE, false));
+                flag(ControlFile.FENCE, false),
+                watchdog());
+    }
+
+    private boolean watchdog() {
+        if (!flag(WATCHDOG, false)) {
+            values.remove(WATCHDOG); // earlier servers do not know it
+            return false;
+        }
+        if (freezesOnQuorumLoss()) {
+            throw new IllegalArgumentException(
+                    "watchdog=yes with quorum_loss=freeze, but the watchdog resets a host that continues without a quorum; remove one of them");
+        }
+        if (flag(ControlFile.FENCE, false)) {
+            throw new IllegalArgumentException(
+                    "watchdog=yes with fence, but the watchdog replaces the fence; remove one of them");
+        }
+        return true;
     }
 
     private PackageDefinition addressDefinition() {

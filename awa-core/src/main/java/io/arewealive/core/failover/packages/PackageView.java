@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.failover.leadership.LeadershipStates;
 import io.arewealive.core.failover.packages.Presence.State;
 import io.arewealive.core.failover.rules.Candidate;
@@ -9,12 +10,14 @@ import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -195,6 +198,25 @@ final class PackageView {
                 .orElse(true);
     }
 
+    /** Returns whether only the server of a lost node is known to be gone, so that its stop supervisor may be at work. */
+    boolean hasServerEnded(NodeId node) {
+        return row(node)
+                .filter(each -> each.state() == NodeState.LEFT
+                        || OfflineReason.of(each.reason()) == OfflineReason.PROCESS_ENDED)
+                .isPresent();
+    }
+
+    /** Returns whether the other voters that are online are a majority. */
+    boolean hasMajorityWithout(Set<NodeId> nodes) {
+        return 2
+                        * status.nodes().stream()
+                                .filter(each -> !nodes.contains(each.id())
+                                        && each.state() == NodeState.ONLINE
+                                        && status.voters().contains(each.name()))
+                                .count()
+                > status.voters().size();
+    }
+
     /** Returns the presences that may run, except on lost nodes where the end of the lease is all that can be known. */
     Stream<Presence> unconfirmed() {
         return presences()
@@ -203,7 +225,9 @@ final class PackageView {
                         || each.outlastsNode()
                         || hasLease(each)
                         || (each.state() != State.UNANSWERED
-                                && (each.run().hasFence() || each.problem().isPresent())));
+                                && (each.run().hasFence()
+                                        || each.run().guard().byWatchdog()
+                                        || each.problem().isPresent())));
     }
 
     /** Returns the first presence that keeps the package from starting or halting, and is not expected to clear by itself. */

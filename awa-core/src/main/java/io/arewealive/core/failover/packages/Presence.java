@@ -16,7 +16,7 @@ import java.util.UUID;
  * @param run the last run on the node
  * @param failedFences how often fencing the node has failed
  * @param problem why an operator is needed; an alert has reported it
- * @param defect why the node cannot use its control script; for the status only
+ * @param defect why the node cannot run the package; for the status only
  */
 record Presence(
         Host host,
@@ -67,16 +67,27 @@ record Presence(
      *
      * @param token the fencing token
      * @param isFrozen whether it continues without a quorum
-     * @param hasFence whether its control has a fence command
+     * @param hasFence whether its control has a fence command, or its node a fence agent
      * @param stoppedDigest the digest of the secret by which the stop supervisor proves the stop; may be empty
      * @param failureDigest the digest of the secret by which the stop supervisor reports a failed stop; may be empty
      */
-    record Run(long token, boolean isFrozen, boolean hasFence, String stoppedDigest, String failureDigest) {
-        static final Run NONE = new Run(0, false, false, "", "");
+    record Run(
+            long token,
+            boolean isFrozen,
+            boolean hasFence,
+            HostGuard guard,
+            String stoppedDigest,
+            String failureDigest) {
+        static final Run NONE = new Run(0, false, false, HostGuard.NONE, "", "");
 
         /** Returns a copy to which no report of a stop supervisor applies. */
         Run unsupervised() {
-            return new Run(token, isFrozen, hasFence, "", "");
+            return new Run(token, isFrozen, hasFence, guard, "", "");
+        }
+
+        /** Returns a copy for a run that is over. Its guard does not cover what is found on the node later. */
+        Run over() {
+            return new Run(token, isFrozen, hasFence, HostGuard.NONE, "", "");
         }
     }
 

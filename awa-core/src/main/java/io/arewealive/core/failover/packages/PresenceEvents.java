@@ -4,6 +4,7 @@ import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.Severity;
+import java.util.Map;
 import java.util.Optional;
 
 /** The events for changes of a {@link Presence}. Their details give the state of the whole package, from which its history is derived. */
@@ -31,6 +32,18 @@ record PresenceEvents(PackageView view, Presence presence) {
                 Severity.CRITICAL, state(), " was stopped too late on " + node() + ", and may have run on two nodes");
     }
 
+    /** @param isCertain false if the fence was ended before it had a result */
+    ClusterEventDraft fenced(boolean isCertain) {
+        Map<String, String> details = details(state());
+        details.put("fenced", node());
+        String what = isCertain
+                ? " has fenced " + node() + " to take over " + view.name()
+                : " began to fence " + node() + " for " + view.name()
+                        + ", and has given that up; the host may still go down";
+        return new ClusterEventDraft(
+                EventType.PACKAGE, Severity.WARNING, view.name(), view.status().viewer() + what, details);
+    }
+
     ClusterEventDraft resolved() {
         String what = switch (presence.state()) {
             case STOPPED -> " is stopped on ";
@@ -56,15 +69,11 @@ record PresenceEvents(PackageView view, Presence presence) {
     }
 
     private ClusterEventDraft event(Severity severity, PackageState state, String predicate) {
-        return new ClusterEventDraft(
-                EventType.PACKAGE,
-                severity,
-                view.name(),
-                view.name() + predicate,
-                PackageEvents.details(
-                        state,
-                        holder().orElse(node()),
-                        Optional.empty(),
-                        view.desired().run()));
+        return new ClusterEventDraft(EventType.PACKAGE, severity, view.name(), view.name() + predicate, details(state));
+    }
+
+    private Map<String, String> details(PackageState state) {
+        return PackageEvents.details(
+                state, holder().orElse(node()), Optional.empty(), view.desired().run());
     }
 }

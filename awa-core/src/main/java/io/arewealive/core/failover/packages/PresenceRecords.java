@@ -5,6 +5,7 @@ import io.arewealive.core.failover.packages.Presence.State;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.node.NodeId;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +25,8 @@ final class PresenceRecords {
                     .put("token", presence.run().token())
                     .putIfSet("frozen", presence.run().isFrozen())
                     .putIfSet("fence", presence.run().hasFence())
+                    .putIfSet("fenceAgent", presence.run().guard().byAgent())
+                    .put("resetTime", presence.run().guard().resetTime())
                     .putIfSet("stoppedDigest", presence.run().stoppedDigest())
                     .putIfSet("failureDigest", presence.run().failureDigest())
                     .put("failedFences", presence.failedFences())
@@ -41,6 +44,8 @@ final class PresenceRecords {
                             fields.number("token"),
                             fields.flag("frozen", false),
                             fields.flag("fence", false),
+                            new HostGuard(
+                                    fields.flag("fenceAgent", false), fields.duration("resetTime", Duration.ZERO)),
                             fields.text("stoppedDigest", ""),
                             fields.text("failureDigest", "")),
                     fields.integer("failedFences"),

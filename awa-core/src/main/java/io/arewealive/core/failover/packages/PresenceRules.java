@@ -84,20 +84,23 @@ final class PresenceRules {
 
     private Presence ofProbe(PackageStep step, Presence stored) {
         boolean hadRun = stored.mayRun() && stored.state() != State.UNANSWERED;
+        // A host that was reset has no armed watchdog.
+        Presence.Run found = hadRun && !stored.run().guard().byWatchdog()
+                ? stored.run().unsupervised()
+                : stored.run().over();
         return switch (probes.finding()) {
             case NONE -> checking(step, stored);
             case UNABLE -> hadRun ? checking(step, stored) : stopped(step, stored);
             case WITHOUT_BASE ->
                 hadRun && !ProbeRules.isBaseStopped(step) ? checking(step, stored) : stopped(step, stored);
-            case STOPPED ->
+            case STOPPED, UNFIT ->
                 hadRun
                                 && step.local().hasFormerSupervisor()
                                 && step.view().definition().scripted()
                         ? checking(step, stored)
                         : stopped(step, stored);
-            case NOT_STOPPED -> stray(step, stored, State.FOUND, stored.run().unsupervised(), probes.problem());
-            case STOP_FAILED ->
-                stray(step, stored, State.STOP_FAILED, stored.run().unsupervised(), probes.problem());
+            case NOT_STOPPED -> stray(step, stored, State.FOUND, found, probes.problem());
+            case STOP_FAILED -> stray(step, stored, State.STOP_FAILED, found, probes.problem());
         };
     }
 
@@ -115,7 +118,7 @@ final class PresenceRules {
     }
 
     private Presence stopped(PackageStep step, Presence stored) {
-        Optional<String> defect = step.local().defect();
+        Optional<String> defect = step.local().defect().or(probes::inability);
         boolean isNeeded = stored.state() != State.STOPPED
                 || !stored.defect().equals(defect)
                 || (step.view().definition().scripted() && probes.round() != PackageView.NO_ROUND);
@@ -142,7 +145,9 @@ final class PresenceRules {
                 step.self(),
                 stored.state() == State.STOP_FAILED ? State.STOP_FAILED : state,
                 PackageView.NO_ROUND,
-                run);
+                run,
+                stored.state() == State.STOP_FAILED ? stored.failedFences() : 0,
+                Optional.empty());
         return isProblem
                 ? next.withProblem(stored.problem()
                         .filter(any -> stored.state() == next.state())

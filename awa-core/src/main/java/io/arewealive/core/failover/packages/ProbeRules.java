@@ -4,6 +4,7 @@ import io.arewealive.core.base.values.Backoff;
 import io.arewealive.status.NodeStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Decides when this node probes a package of which it has no run, and stops one that it finds. Not thread-safe. */
@@ -19,6 +20,8 @@ final class ProbeRules {
         /** Its status command fails while a package that it needs does not run here. Then it does not run here either. */
         WITHOUT_BASE,
         STOPPED,
+        /** The package is stopped, but this host cannot run it. */
+        UNFIT,
         /** The package is not stopped: it runs, or its state is unknown. */
         NOT_STOPPED,
         /** It is still not stopped after the time that a stop may take. */
@@ -27,12 +30,15 @@ final class ProbeRules {
 
     private Finding finding = Finding.NONE;
     private String problem = "";
+    private String stopFailure = "";
     private long round = PackageView.NO_ROUND;
     private long requestedRound;
     private boolean wasBaseMissing;
     private long probeCall;
     private long stopCall;
     private boolean isStopDue;
+    private boolean isOutdated;
+    private Optional<String> inability = Optional.empty();
     private long foundNanos;
     private OptionalLong firstStopNanos = OptionalLong.empty();
     private long returnedNanos;
@@ -52,8 +58,10 @@ final class ProbeRules {
         }
         wasNodeInMaintenance = isNodeInMaintenance;
         if (!view.definition().scripted()) {
+            isOutdated = false;
             stopped(view.round());
         } else if (!step.hasControl()) {
+            inability = Optional.empty();
             unable(view.round());
         } else if (mayCall(step)) {
             call(step);
@@ -88,15 +96,17 @@ final class ProbeRules {
                 || (finding != Finding.STOPPED && view.mayRunHere())
                 || (view.round() != PackageView.NO_ROUND && !isStoppedIn(view.round()))) {
             requestedRound = view.round();
+            isOutdated = false;
             wasBaseMissing = !missingBase(step).isEmpty();
-            probeCall = step.call(number ->
-                    new PackageDecision.Probe(number, view.definition().status()));
+            probeCall = step.call(number -> new PackageDecision.Probe(
+                    number, view.definition().status(), view.definition().watchdog()));
         }
     }
 
     void returned(PackageStep step, long number, CallResult result) {
         if (number == stopCall) {
             stopCall = 0;
+            stopFailure = result.problem().map(why -> "; " + why).orElse("");
             isStopDue = false;
             pause(step, Backoff.after(++stops, FIRST_RETRY, MAX_RETRY));
         } else if (number == probeCall) {
@@ -110,6 +120,13 @@ final class ProbeRules {
             stopped(requestedRound);
             return;
         }
+        if (result.kind() == CallResult.Kind.UNFIT) {
+            stopped(requestedRound);
+            finding = Finding.UNFIT;
+            inability = result.problem();
+            pause(step, MAX_RETRY);
+            return;
+        }
         if (result.kind() != CallResult.Kind.FAILED && isWithoutBase(step)) {
             stopped(requestedRound);
             finding = Finding.WITHOUT_BASE;
@@ -119,14 +136,16 @@ final class ProbeRules {
             step.decide(new PackageDecision.Warn(
                     result.message() + "; this node does not start it until its status is that of a stopped package"));
         }
-        problem = result.message();
+        problem = result.message() + (stops > 0 ? stopFailure : "");
         if (result.kind() == CallResult.Kind.IMPAIRED && !isStray()) {
+            inability = inability.or(result::problem); // it is stored, and each attempt may give another text
             unable(requestedRound);
             pause(step, MAX_RETRY);
             return;
         }
         if (!isStray()) {
             finding = Finding.NOT_STOPPED;
+            inability = Optional.empty();
             foundNanos = step.nanos();
         } else if (firstStopNanos.isPresent()
                 && step.hasElapsed(
@@ -167,12 +186,24 @@ final class ProbeRules {
     /** Records that a check which began in this round has found the package stopped. */
     void stopped(long inRound) {
         finding = Finding.STOPPED;
+        inability = Optional.empty();
         round = inRound;
         problem = "";
         isStopDue = false;
         firstStopNanos = OptionalLong.empty();
         stops = 0;
         pause = Duration.ZERO;
+    }
+
+    /** Requires another probe before the next start. */
+    void repeat() {
+        isOutdated = true;
+        inability = Optional.empty();
+        pause = Duration.ZERO;
+    }
+
+    Optional<String> inability() {
+        return inability;
     }
 
     Finding finding() {
@@ -190,7 +221,7 @@ final class ProbeRules {
     }
 
     boolean isStoppedIn(long current) {
-        return finding == Finding.STOPPED && round == current && !isCalling();
+        return finding == Finding.STOPPED && round == current && !isCalling() && !isOutdated;
     }
 
     boolean isStray() {

@@ -100,10 +100,12 @@ final class RunRules {
     }
 
     private Presence.Run describe(PackageStep step, long token, String failureDigest) {
+        HostGuard guard = step.local().guard(definition);
         return new Presence.Run(
                 token,
                 definition.freezes(),
-                step.local().hasFence(),
+                step.local().hasFence() || guard.byAgent(),
+                guard,
                 step.local().stoppedDigest(),
                 failureDigest);
     }
@@ -220,6 +222,9 @@ final class RunRules {
         }
         phase = Phase.IDLE;
         probes.stopped(callRound);
+        if (definition.watchdog()) {
+            probes.repeat(); // the run may have failed because it could not be armed
+        }
         reports.add(step, run, failure.isEmpty() ? PackageState.HALTED : PackageState.FAILED, failure);
         boolean isRestart = failure.isPresent()
                 && restarts.isLeft(Duration.ofNanos(step.nanos() - startedNanos))

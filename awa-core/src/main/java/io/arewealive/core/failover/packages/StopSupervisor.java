@@ -152,7 +152,8 @@ final class StopSupervisor implements AutoCloseable {
         return more.isPresent();
     }
 
-    private static long uptime() throws IOException {
+    /** Returns the hundredths of a second since the host was started. */
+    static long uptime() throws IOException {
         String seconds = Files.readString(UPTIME, US_ASCII).split(" ", -1)[0];
         return Math.round(Double.parseDouble(seconds) * HUNDREDTHS);
     }

@@ -78,7 +78,8 @@ final class TakeoverRules {
                                 || step.local().isClosing()
                         ? Optional.empty()
                         : first(step, each -> each.mayRun() ? resolve(step, each) : forget(step, each))
-                                .or(() -> reportSilence(step)));
+                                .or(() -> reportSilence(step)))
+                .or(() -> fences.proposeNotice(step));
     }
 
     private static Optional<Proposal> first(PackageStep step, Function<Presence, Optional<Proposal>> rule) {
@@ -131,6 +132,9 @@ final class TakeoverRules {
                     ? write(step, presence.in(State.PRESUMED))
                     : Optional.empty();
         }
+        if (!view.isLost(node) && FenceRules.isDueAfterFailedStop(step, presence)) {
+            return fence(step, presence, GRACE);
+        }
         if (view.hasLease(presence)) {
             return presence.run().isFrozen() && view.isLost(node) ? resolveFrozen(step, presence) : Optional.empty();
         }
@@ -138,7 +142,12 @@ final class TakeoverRules {
             return takeOver(step, presence, step.stopDelay());
         }
         return presence.state() == State.STARTED
-                ? takeOver(step, presence, view.definition().scripted() ? GRACE.plus(step.stopDelay()) : Duration.ZERO)
+                ? takeOver(
+                        step,
+                        presence,
+                        view.definition().scripted() || step.usesAgent(presence)
+                                ? GRACE.plus(step.stopDelay())
+                                : Duration.ZERO)
                 : block(
                         step,
                         presence,
@@ -158,23 +167,21 @@ final class TakeoverRules {
 
     /** Decides about a silent node whose lease has ended. */
     private Optional<Proposal> takeOver(PackageStep step, Presence presence, Duration delay) {
-        if (!presence.outlastsNode() && !hasFence(step, presence)) {
-            return step.isHolder() && hasWaited(step, presence.node(), delay)
+        HostGuard guard = presence.run().guard();
+        if (guard.byWatchdog() || (!presence.outlastsNode() && !hasFence(step, presence))) {
+            return step.isHolder() && hasWaited(step, presence.node(), delay.plus(guard.resetTime()))
                     ? write(step, presence.in(State.PRESUMED))
                     : Optional.empty();
         }
         if (canFence(step, presence)) {
-            return fence(
-                    step,
-                    presence,
-                    Collections.max(List.of(delay, step.placement().longestStopDelay(presence.node()))));
+            return fence(step, presence, fenceDelay(step, presence, delay));
         }
         if (presence.outlastsNode()) {
             return block(step, presence, delay, PackageSection.UNKNOWN_ON_LOST_NODE);
         }
         // Another machine may have the address now, so this does not replace a fence that is known to exist.
         boolean isStoppedAtSameAddress = presence.failedFences() == 0
-                && !step.view().definition().fences()
+                && !step.hasRealFence(presence)
                 && step.view()
                         .namesake(presence)
                         .filter(row -> row.host().equals(presence.host().address())
@@ -192,15 +199,24 @@ final class TakeoverRules {
                         "its node was replaced, and a fence would hit the new node of that name");
     }
 
+    /** An agent does not wait for the stop on a lost host, unless its report is likely to spare the host. */
+    private static Duration fenceDelay(PackageStep step, Presence presence, Duration delay) {
+        if (step.usesAgent(presence) && step.view().isLost(presence.node())) {
+            return step.view().hasServerEnded(presence.node()) ? GRACE : Duration.ZERO;
+        }
+        return Collections.max(List.of(delay, step.placement().longestStopDelay(presence.node())));
+    }
+
     private static boolean hasFence(PackageStep step, Presence presence) {
         return presence.run().hasFence()
                 || presence.failedFences() > 0
-                || step.local().hasFence();
+                || step.local().hasFence()
+                || step.usesAgent(presence);
     }
 
-    /** A script that ignores the argument succeeds, too. Where the package probably still runs, only a declared fence counts. */
+    /** Where the package probably still runs, only a real fence counts. */
     private static boolean canFence(PackageStep step, Presence presence) {
-        return (!presence.outlastsNode() || step.view().definition().fences())
+        return (!presence.outlastsNode() || step.hasRealFence(presence))
                 && step.view().namesake(presence).isEmpty();
     }
 

@@ -20,14 +20,16 @@ read_now() { # sets now to the hundredths of a second since the host was started
   now=${up%.*}${up#*.}
 }
 
-left() { # TOKEN: prints the processes of a package, which have its mark or are in the control group of its start
+left() { # TOKEN: prints the processes of a package, which have its mark or are in the control group of one of its starts
   grep -lz "^AWA_PACKAGE_RUN=$here-$1\$" /proc/[0-9]*/environ 2>/dev/null | cut -d/ -f3
-  [ -z "$group" ] || cat "$group/cgroup.procs" 2>/dev/null
+  while read -r _ group; do [ -z "$group" ] || cat "$group/cgroup.procs"; done 2>/dev/null <"$dir/$1.start"
+  return 0
 }
 
 try_stop() { # TOKEN: runs the stop command, and kills it after its time limit
   # This shell ignores signals, but its programs must not: the stop command may end its own helpers with TERM.
-  (trap - HUP INT TERM && AWA_PACKAGE_RUN=$here-$1 exec setsid sh -c "$stop") </dev/null >>"$dir/$1.log" 2>&1 &
+  # The command may contain passwords, so it is no argument.
+  (trap - HUP INT TERM && AWA_PACKAGE_RUN=$here-$1 AWA_STOP=$stop exec setsid sh -c 'eval "unset AWA_STOP; $AWA_STOP"') </dev/null >>"$dir/$1.log" 2>&1 &
   stopper=$!
   read_now
   last=$((now + limit * 100)) ended=''
@@ -65,10 +67,11 @@ finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command
     return
   fi
   eval "limit=\$limit_$1 stop=\$stop_$1"
-  group=''
   : >"$dir/$1.closed"
   if [ "$stop" = true ]; then remove_addresses "$1"; fi # it has no processes, and other nodes wait only briefly
-  if read -r start group 2>/dev/null <"$dir/$1.start" && left "$1" | grep -qx "$start"; then kill -KILL "-$start" 2>/dev/null; fi
+  start=''
+  while read -r each _; do start=$each; done 2>/dev/null <"$dir/$1.start"
+  if [ -n "$start" ] && left "$1" | grep -qx "$start"; then kill -KILL "-$start" 2>/dev/null; fi
   await_order "$1"
   : >"$dir/$1.log"
   try_stop "$1"
@@ -78,7 +81,7 @@ finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command
     stop="AWA_LOOK=1; $stop"
     try_stop "$1"
   fi
-  [ -z "$group" ] || rmdir "$group" 2>/dev/null
+  while read -r _ group; do [ -z "$group" ] || rmdir "$group"; done 2>/dev/null <"$dir/$1.start"
   remove_addresses "$1" # no process is left that could add them again
   echo "$code" >"$dir/$1.code"
   read_now

@@ -7,9 +7,11 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramRunner;
 import io.arewealive.core.settings.ExecSettings;
+import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.exec.ExecMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +38,9 @@ class PackageControlsIT {
             var exec =
                     new NodeExec(threads, new ExecSettings(ExecMode.NONE, List.of()), runner, InstantSource.system());
             var controls = new PackageControls(
-                    threads, new PackageController.Place(Optional.of(directory), List.of(), directory), exec);
+                    threads,
+                    new PackageSettings(Optional.of(directory), List.of(), Optional.empty(), directory, Duration.ZERO),
+                    exec);
 
             PackageControls.Found bad = controls.find("bad", PackageDefinition.DEFAULT);
             assertEquals(Optional.empty(), bad.control());

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that the simulation of packages notices when a safeguard is taken out. */
 @Tag("R16")
 class PackagePlantedBugsTest {
-    private static final int SEEDS = 600;
+    private static final int SEEDS = 900;
 
     static List<Arguments> bugs() {
         return List.of(
@@ -57,6 +57,18 @@ class PackagePlantedBugsTest {
                         "PresenceRules",
                         "if (next.equals(stored)) {",
                         "if (next.equals(stored) || next.isStray() && stored.state() == State.PRESUMED) {"),
+                bug(
+                        "a start before the watchdog has acted",
+                        "runs twice",
+                        "TakeoverRules",
+                        "delay.plus(guard.resetTime())",
+                        "delay"),
+                bug(
+                        "a short lease without a fence agent",
+                        "runs twice",
+                        "HostGuard",
+                        "return byAgent ?",
+                        "return true ?"),
                 bug("a late stop without an alert", "silent", "PresenceRules", "wasLate && stored", "false && stored"),
                 bug(
                         "a replaced node that is taken for its successor",

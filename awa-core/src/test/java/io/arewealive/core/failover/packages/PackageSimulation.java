@@ -23,8 +23,11 @@ final class PackageSimulation {
     private final SplittableRandom random;
 
     PackageSimulation(long seed) {
-        SimCluster.Fence[] fences = SimCluster.Fence.values();
-        this.cluster = new SimCluster(seed, fences[Math.floorMod(seed, fences.length)]);
+        this(seed, SimCluster.Fence.values()[Math.floorMod(seed, SimCluster.Fence.values().length)]);
+    }
+
+    PackageSimulation(long seed, SimCluster.Fence fence) {
+        this.cluster = new SimCluster(seed, fence);
         this.random = cluster.random.split();
     }
 
@@ -62,7 +65,7 @@ final class PackageSimulation {
                 "restarts",
                 Integer.toString(random.nextInt(2)),
                 "quorum_loss",
-                random.nextInt(4) == 0 ? "freeze" : "stop"));
+                random.nextInt(4) == 0 && cluster.fence != SimCluster.Fence.WATCHDOG ? "freeze" : "stop"));
     }
 
     private SimHost anyHost() {

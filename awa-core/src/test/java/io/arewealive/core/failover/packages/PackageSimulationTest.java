@@ -43,7 +43,7 @@ class PackageSimulationTest {
     /** With this seed, a node is replaced between the confirmation of its fence and its call. */
     @Test
     void doesNotFenceANodeThatHasJustTakenOverTheName() {
-        assertDoesNotThrow(new PackageSimulation(841)::run);
+        assertDoesNotThrow(new PackageSimulation(841, SimCluster.Fence.IGNORED)::run);
     }
 
     private static void trace(long seed) {

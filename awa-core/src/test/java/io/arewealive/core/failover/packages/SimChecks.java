@@ -88,7 +88,11 @@ final class SimChecks {
         caller.log("fences " + target);
         fences.add(caller + " fences " + target);
         require(caller != target, "needless fence: " + caller + " fences itself");
-        require(!target.isInContactSince(cluster.now - 5 * SECOND), "needless fence: " + target + " is healthy");
+        boolean hasFailedStop = cluster.fence == SimCluster.Fence.AGENT
+                && cluster.now - lastTrue.getOrDefault("failed " + target.address, 0L) <= 2 * SECOND;
+        require(
+                hasFailedStop || !target.isInContactSince(cluster.now - 5 * SECOND),
+                "needless fence: " + target + " is healthy");
         require(
                 cluster.now - lastTrue.getOrDefault("may run " + target.address, 0L) <= 2 * SECOND,
                 "needless fence: " + target + " has reported its stop");
@@ -100,6 +104,9 @@ final class SimChecks {
                 .filter(host -> !presences.containsKey(host.id)
                         || presences.get(host.id).state() != Presence.State.STOPPED)
                 .forEach(host -> lastTrue.put("may run " + host.address, cluster.now));
+        presences.values().stream()
+                .filter(each -> each.state() == Presence.State.STOP_FAILED)
+                .forEach(each -> lastTrue.put("failed " + each.host().address(), cluster.now));
         if (cluster.now % SECOND == 0) {
             checkStatus();
             overlaps.forEach(this::checkAlert);

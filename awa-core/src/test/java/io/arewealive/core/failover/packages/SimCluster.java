@@ -52,10 +52,14 @@ final class SimCluster {
         /** A script that switches the host off. */
         UNDECLARED,
         /** The same, with the variable {@code fence}. */
-        DECLARED;
+        DECLARED,
+        /** Nothing, but each node has a fence agent. */
+        AGENT,
+        /** Nothing, but each host has a watchdog. */
+        WATCHDOG;
 
         boolean isReal() {
-            return this == UNDECLARED || this == DECLARED;
+            return this != NONE && this != IGNORED;
         }
     }
 
@@ -230,6 +234,7 @@ final class SimCluster {
         Map<String, String> all =
                 new TreeMap<>(Map.of("start_timeout", "3", "stop_timeout", "3", "timeout", "2", "pace", "2"));
         all.put("fence", fence == Fence.DECLARED ? "yes" : "no");
+        all.put("watchdog", fence == Fence.WATCHDOG ? "yes" : "no");
         all.putAll(variables);
         return operate(operations -> operations.define(NAME, all));
     }
@@ -256,7 +261,7 @@ final class SimCluster {
                 Optional.empty(),
                 1,
                 1,
-                List.of(),
+                rows.stream().map(NodeStatus::name).toList(),
                 "loopback",
                 rows,
                 List.of());

@@ -54,6 +54,7 @@ final class SimHost {
     final Map<Word, Behavior> behaviors = new EnumMap<>(Word.class);
     final List<SimSupervisor> supervisors = new ArrayList<>();
     final List<Long> incarnations = new ArrayList<>();
+    final SimWatchdog watchdog = new SimWatchdog(this);
     String name;
     Optional<SimServer> server = Optional.empty();
     boolean programRuns;
@@ -79,6 +80,7 @@ final class SimHost {
     }
 
     void tick() {
+        watchdog.tick();
         lastHeartbeat = isServerAwake() && !isCut() ? cluster.now : lastHeartbeat;
         lastAbsence = isInContact() && cluster.hasQuorum() ? lastAbsence : cluster.now;
         if (cluster.now < frozenUntil) {
@@ -184,6 +186,7 @@ final class SimHost {
     void powerOff() {
         killServerAndSupervisor();
         log("is off");
+        watchdog.stopEnded(true);
         programRuns = false;
         frozenUntil = 0;
     }

@@ -23,6 +23,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -104,6 +105,9 @@ class SimServer implements LocalNode {
                 isStopping
                         ? Duration.ofSeconds(2)
                         : lease().map(LocalNode.Lease::left).orElse(Duration.ZERO));
+        lease().map(LocalNode.Lease::left)
+                .filter(left -> !left.isZero() && run.isPresent())
+                .ifPresent(left -> host.watchdog.permit(left.plus(definition.stopAllowance())));
         if (machine.isSettled() && endingToken != 0) {
             leaderships.stopped(LEADERSHIP, endingToken, cluster.now);
             endingToken = 0;
@@ -182,13 +186,19 @@ class SimServer implements LocalNode {
         leaderships.enter(LEADERSHIP, enter.options().priority(), false);
         leaderships.extendHandover(LEADERSHIP, Duration.ofDays(1));
         leaderships.freeze(LEADERSHIP, definition.freezes());
-        leaderships.setExternalStop(LEADERSHIP, this::stoppedDigest, definition.stopAllowance());
+        leaderships.setExternalStop(
+                LEADERSHIP, this::stoppedDigest, guard(definition).leaseExtension(definition));
         leaderships.hasWork(LEADERSHIP, true);
     }
 
     private SimHost.ScriptCall call(PackageDecision.Call request) {
         if (request instanceof PackageDecision.Probe probe) {
-            return host.call(Word.STATUS, probe.timeout(), works -> answer(request, works && !host.programRuns));
+            return host.call(Word.STATUS, probe.timeout(), works -> {
+                answer(request, works && !host.programRuns);
+                if (works && !host.programRuns && host.watchdog.isArmed()) {
+                    machine.returned(probe.number(), new CallResult(CallResult.Kind.UNFIT, "the watchdog is in use"));
+                }
+            });
         } else if (request instanceof PackageDecision.Check) {
             return host.call(Word.STATUS, definition.status(), works -> answer(request, works && host.programRuns));
         } else if (request instanceof PackageDecision.StopStray stop) {
@@ -201,12 +211,18 @@ class SimServer implements LocalNode {
             boolean isPermitted = !supervisor.isEnding();
             if (isPermitted) {
                 cluster.checks.starting(host, start.run());
+                if (definition.watchdog()) {
+                    host.watchdog.arm();
+                }
                 host.programRuns = true; // a start that fails leaves something behind
             }
             return host.call(Word.START, definition.start(), works -> answer(request, works && isPermitted));
         }
         isStopping = true;
-        return host.callStop(definition.stop(), isStopped -> inbox.add(() -> stopped(request, isStopped)));
+        return host.callStop(definition.stop(), isStopped -> {
+            host.watchdog.stopEnded(isStopped);
+            inbox.add(() -> stopped(request, isStopped));
+        });
     }
 
     /** A supervisor that is ending does not answer; its successor does. */
@@ -262,7 +278,18 @@ class SimServer implements LocalNode {
 
     @Override
     public boolean hasFence() {
-        return cluster.fence != SimCluster.Fence.NONE;
+        return EnumSet.range(SimCluster.Fence.IGNORED, SimCluster.Fence.DECLARED)
+                .contains(cluster.fence);
+    }
+
+    @Override
+    public HostGuard guard(PackageDefinition of) {
+        return HostGuard.of(of, cluster.fence == SimCluster.Fence.AGENT, SimWatchdog.DEVICE.resetTime());
+    }
+
+    @Override
+    public Duration agentLimit(String node) {
+        return Duration.ofSeconds(4);
     }
 
     @Override

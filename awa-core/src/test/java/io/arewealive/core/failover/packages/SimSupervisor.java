@@ -50,6 +50,7 @@ final class SimSupervisor {
     }
 
     private void stopped(boolean isStopped) {
+        run.ifPresent(any -> host.watchdog.stopEnded(isStopped));
         String secret = isStopped ? digest : run.orElseThrow().failureDigest();
         for (SimHost other : host.cluster.hosts) {
             if (other != host && !host.isCut() && !other.isCut() && host.cluster.random.nextInt(10) > 0) {

@@ -8,15 +8,14 @@ import io.arewealive.event.EventType;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
-import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Publishes one event for each critical problem of a driver. A node without a quorum does so later, even if the problem is over. Thread-safe. */
-final class DriverAlerts {
+/** Publishes one event for each problem that only this node knows. A node without a quorum does so later, even if the problem is over. Thread-safe. */
+public final class ProblemAlerts {
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_UNPUBLISHED = 256;
 
@@ -27,16 +26,14 @@ final class DriverAlerts {
     private final Map<String, Problem> unpublished = new BoundedMap<>(MAX_UNPUBLISHED);
     private final Set<String> failing = new HashSet<>();
 
-    DriverAlerts(ControllerContext context) {
+    public ProblemAlerts(ControllerContext context) {
         this.context = context;
     }
 
-    synchronized void update(List<Problem> problems) {
-        List<Problem> critical = problems.stream()
-                .filter(each -> each.severity() == Severity.CRITICAL)
-                .toList();
-        failing.retainAll(critical.stream().map(Problem::subject).toList());
-        for (Problem problem : critical) {
+    /** Takes the current problems. Each subject has one event until it has been absent. */
+    public synchronized void update(List<Problem> problems) {
+        failing.retainAll(problems.stream().map(Problem::subject).toList());
+        for (Problem problem : problems) {
             if (failing.add(problem.subject())) {
                 keep(problem);
             }
@@ -56,7 +53,7 @@ final class DriverAlerts {
     private void publish(Problem problem, String node) {
         var event = new ClusterEventDraft(
                 EventType.DEGRADED,
-                Severity.CRITICAL,
+                problem.severity(),
                 node,
                 problem.subject() + " on " + node + ": " + problem.message(),
                 Map.of("problem", problem.message()));

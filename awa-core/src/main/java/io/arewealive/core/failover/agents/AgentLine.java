@@ -1,0 +1,63 @@
+package io.arewealive.core.failover.agents;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** An agent and its parameters, written as {@code AGENT NAME=VALUE NAME="VALUE WITH SPACES"}. */
+record AgentLine(String agent, Map<String, String> parameters) {
+    private static final Pattern PARAMETER =
+            Pattern.compile("([A-Za-z_][\\w-]*)=(?:\"([^\"]*)\"|'([^']*)'|((?![\"'])\\S*))(?:\\s+|$)");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\uFFFD&&[^\\t]]");
+    private static final Pattern SECRET = Pattern.compile("(?i)pass|secret|token|key|community");
+
+    /** @throws IllegalArgumentException with the cause, which contains no value, because that may be a password */
+    static AgentLine parse(String line) {
+        if (CONTROL.matcher(line).find()) {
+            throw new IllegalArgumentException("it has a control character, or is not in UTF-8; correct that");
+        }
+        String[] parts = line.strip().split("\\s+", 2);
+        if (parts[0].isEmpty() || parts[0].contains("=")) {
+            throw new IllegalArgumentException("it names no agent; begin with the agent, and add its parameters");
+        }
+        String rest = parts.length > 1 ? parts[1] : "";
+        Map<String, String> parameters = new TreeMap<>();
+        String last = parts[0];
+        Matcher next = PARAMETER.matcher(rest);
+        for (int at = 0; at < rest.length(); at = next.end()) {
+            if (!next.region(at, rest.length()).lookingAt()) {
+                throw new IllegalArgumentException("the text after " + last
+                        + " is no parameter; write NAME=VALUE, with quotes around a value that has spaces");
+            }
+            last = next.group(1);
+            String value = Stream.of(next.group(2), next.group(3), next.group(4))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElseThrow();
+            if (parameters.put(last, value) != null) {
+                throw new IllegalArgumentException("it has the parameter " + last + " twice; keep one");
+            }
+        }
+        return new AgentLine(parts[0], Collections.unmodifiableMap(parameters));
+    }
+
+    /** Removes the passwords from output of the agent, which becomes part of the status. */
+    String withoutSecrets(String output) {
+        String text = output;
+        for (var each : parameters.entrySet()) {
+            if (SECRET.matcher(each.getKey()).find() && !each.getValue().isEmpty()) {
+                text = text.replace(each.getValue(), "***");
+            }
+        }
+        return text;
+    }
+
+    @Override
+    public String toString() {
+        return agent + " " + parameters.keySet();
+    }
+}

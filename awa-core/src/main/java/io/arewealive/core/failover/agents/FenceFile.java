@@ -1,0 +1,89 @@
+package io.arewealive.core.failover.agents;
+
+import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.core.settings.FileOwnerCheck;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A file with a line {@code NODE = AGENT NAME=VALUE …} for each node. It is no properties file, because passwords contain backslashes.
+ *
+ * @param agents the valid lines, by the name of the node
+ * @param errors why the file or one of its lines cannot be used. The other lines still apply
+ */
+public record FenceFile(Path file, Map<String, FenceAgent> agents, List<String> errors) {
+    /** The setting that names the file. */
+    public static final String SETTING = "awa.packages.fence";
+
+    private static final int MAX_BYTES = 256 * 1024;
+    private static final Pattern LINE = Pattern.compile("([\\w.-]+)\\s*=(.*)");
+
+    public static FenceFile read(Path file) {
+        try {
+            byte[] bytes = SmallFile.read(file, MAX_BYTES)
+                    .orElseThrow(() -> new IOException("it is longer than " + MAX_BYTES + " bytes"));
+            return FileOwnerCheck.refusal(file)
+                    .map(why -> new FenceFile(file, Map.of(), List.of(why)))
+                    .orElseGet(() ->
+                            parse(file, SmallFile.lenientText(bytes).lines().toList()));
+        } catch (NoSuchFileException e) {
+            return new FenceFile(file, Map.of(), List.of(file + " does not exist; create it"));
+        } catch (AccessDeniedException e) {
+            return new FenceFile(
+                    file,
+                    Map.of(),
+                    List.of(file + " may not be read by user " + Ownership.processUser() + "; change its owner"));
+        } catch (IOException e) {
+            return new FenceFile(file, Map.of(), List.of(file + " cannot be read: " + e.getMessage()));
+        }
+    }
+
+    private static FenceFile parse(Path file, List<String> lines) {
+        Map<String, FenceAgent> agents = new TreeMap<>();
+        Set<String> nodes = new HashSet<>();
+        List<String> errors = new ArrayList<>();
+        for (int index = 0; index < lines.size(); index++) {
+            String text = lines.get(index).strip();
+            if (text.isEmpty() || text.startsWith("#")) {
+                continue;
+            }
+            String place = file + ", line " + (index + 1) + ": ";
+            Matcher line = LINE.matcher(text);
+            if (!line.matches()) {
+                errors.add(place + "it names no node; write NODE = AGENT NAME=VALUE in one line");
+            } else if (!nodes.add(line.group(1))) {
+                agents.remove(line.group(1)); // one of the two would switch off another host
+                errors.add(place + "it is the second one for " + line.group(1) + "; keep one");
+            } else {
+                try {
+                    agents.put(line.group(1), new FenceAgent(line.group(1), AgentLine.parse(line.group(2))));
+                } catch (IllegalArgumentException e) {
+                    errors.add(place + e.getMessage());
+                }
+            }
+        }
+        return new FenceFile(file, Collections.unmodifiableMap(agents), List.copyOf(errors));
+    }
+
+    public Optional<FenceAgent> find(String node) {
+        return Optional.ofNullable(agents.get(node));
+    }
+
+    /** Returns why a node has no agent. */
+    public String describeMissing(String node) {
+        return errors.stream().findFirst().orElse(file + " has no line for " + node);
+    }
+}

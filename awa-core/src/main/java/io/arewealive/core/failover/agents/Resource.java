@@ -1,0 +1,56 @@
+package io.arewealive.core.failover.agents;
+
+import io.arewealive.core.process.ExitDescriptions;
+import io.arewealive.core.process.NodeExec;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** A part of a package that another program controls. Immutable. */
+public sealed interface Resource permits OcfResource, SystemdUnit {
+    /** Begins the line of output with which an agent explains a failure. */
+    String REASON_PREFIX = "ocf-exit-reason:";
+
+    /**
+     * One call of a resource.
+     *
+     * @param interval the time between regular calls; zero for all others, which makes a monitor a probe
+     */
+    record Call(ResourceAction action, Duration limit, Duration interval, String node) {}
+
+    /**
+     * What this host knows of a resource.
+     *
+     * @param limits the time that each action needs
+     * @param errors why the resource is invalid, each with a remedy
+     */
+    record Inspection(Map<ResourceAction, Duration> limits, List<String> errors, List<String> warnings) {}
+
+    /** Returns the name in messages, such as {@code resource_2 (ocf:heartbeat:pgsql)}. */
+    String label();
+
+    /**
+     * Returns a line for a shell of its own, which ends with one of the {@link OcfCodes}. It may contain passwords, so it must not become
+     * an argument of a program.
+     *
+     * @param wrapper the shell words that precede the program
+     */
+    String command(Call call, String wrapper);
+
+    /**
+     * Compares the resource with what its agent says about itself. Starts and stops nothing.
+     *
+     * @throws IOException if the agent is missing, or does not describe itself
+     */
+    Inspection inspect(NodeExec exec) throws IOException, InterruptedException;
+
+    /** Returns a colon and the cause that the output of a call names; an empty text if there is none. */
+    default String reason(String output) {
+        return ExitDescriptions.lastLine(output.lines()
+                .filter(line -> line.startsWith(REASON_PREFIX))
+                .map(line -> line.substring(REASON_PREFIX.length()))
+                .reduce((earlier, later) -> later)
+                .orElse(output));
+    }
+}

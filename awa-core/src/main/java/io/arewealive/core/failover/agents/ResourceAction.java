@@ -1,0 +1,26 @@
+package io.arewealive.core.failover.agents;
+
+import java.util.Locale;
+
+/** What a package asks of a resource. */
+public enum ResourceAction {
+    START("start_timeout"),
+    STOP("stop_timeout"),
+    MONITOR("timeout");
+
+    private final String variable;
+
+    ResourceAction(String variable) {
+        this.variable = variable;
+    }
+
+    /** Returns the variable of a package that limits this action for all its resources. */
+    public String variable() {
+        return variable;
+    }
+
+    /** Returns the argument for an agent. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

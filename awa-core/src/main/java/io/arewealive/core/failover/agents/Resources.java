@@ -1,0 +1,101 @@
+package io.arewealive.core.failover.agents;
+
+import io.arewealive.core.process.NodeExec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads and checks the lines {@code resource_1}, {@code resource_2} and so on of a package file. */
+public final class Resources {
+    private static final String PREFIX = "resource_";
+    private static final Pattern KEY = Pattern.compile(PREFIX + "\\d{1,4}");
+    private static final Pattern OCF = Pattern.compile("ocf:(\\w[\\w.-]*):(\\w[\\w.-]*)");
+    private static final Pattern SYSTEMD = Pattern.compile("systemd:([\\w.:@\\\\-]+)");
+    private static final int MAX_RESOURCES = 32;
+
+    private Resources() {}
+
+    public static boolean isKey(String name) {
+        return KEY.matcher(name).matches();
+    }
+
+    /**
+     * Returns the resources in the order of their numbers.
+     *
+     * @throws IllegalArgumentException with a message that begins with the invalid property
+     */
+    public static List<Resource> parse(String packageName, Map<String, String> properties) {
+        List<Resource> all = new ArrayList<>();
+        Map<String, Integer> counts = new HashMap<>();
+        UnaryOperator<String> instances = type -> {
+            int count = counts.merge(type, 1, Integer::sum);
+            return packageName + "-" + type + (count == 1 ? "" : "-" + count);
+        };
+        for (String key : properties.keySet().stream()
+                .filter(Resources::isKey)
+                .sorted(Comparator.comparingInt(name -> Integer.parseInt(name.substring(PREFIX.length()))))
+                .toList()) {
+            try {
+                if (all.size() == MAX_RESOURCES) {
+                    throw new IllegalArgumentException(
+                            "a package has at most " + MAX_RESOURCES + " resources; divide it");
+                }
+                all.add(parse(key, AgentLine.parse(properties.getOrDefault(key, "")), instances));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(key + "=, but " + e.getMessage(), e);
+            }
+        }
+        return all;
+    }
+
+    private static Resource parse(String key, AgentLine line, UnaryOperator<String> instances) {
+        String label = key + " (" + line.agent() + ")";
+        Matcher systemd = SYSTEMD.matcher(line.agent());
+        if (systemd.matches()) {
+            if (!line.parameters().isEmpty()) {
+                throw new IllegalArgumentException("a systemd unit has no parameters; remove them");
+            }
+            return new SystemdUnit(label, systemd.group(1));
+        }
+        Matcher ocf = OCF.matcher(line.agent());
+        if (!ocf.matches() && !line.agent().startsWith("/")) {
+            throw new IllegalArgumentException(line.agent()
+                    + " is no agent; write ocf:PROVIDER:TYPE, as in ocf:heartbeat:Filesystem, or systemd:UNIT");
+        }
+        if (line.parameters().keySet().stream().anyMatch(name -> name.contains("-"))) {
+            throw new IllegalArgumentException("the name of a parameter has a hyphen; use letters, digits and _");
+        }
+        Path program = ocf.matches()
+                ? OcfResource.root().resolve(Path.of("resource.d", ocf.group(1), ocf.group(2)))
+                : Path.of(line.agent());
+        return new OcfResource(label, line, program, instances.apply(String.valueOf(program.getFileName())));
+    }
+
+    /** Inspects all resources. Their limits are added up, and each message begins with its resource. */
+    public static Resource.Inspection inspect(List<Resource> resources, NodeExec exec) throws InterruptedException {
+        Map<ResourceAction, Duration> limits = new EnumMap<>(ResourceAction.class);
+        List<String> errors = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        for (Resource resource : resources) {
+            String prefix = resource.label() + ": ";
+            try {
+                Resource.Inspection found = resource.inspect(exec);
+                found.limits().forEach((action, limit) -> limits.merge(action, limit, Duration::plus));
+                found.errors().forEach(each -> errors.add(prefix + each));
+                found.warnings().forEach(each -> warnings.add(prefix + each));
+            } catch (IOException e) {
+                errors.add(prefix + e.getMessage());
+            }
+        }
+        return new Resource.Inspection(limits, errors, warnings);
+    }
+}

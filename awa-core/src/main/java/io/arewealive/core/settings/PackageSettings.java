@@ -1,0 +1,42 @@
+package io.arewealive.core.settings;
+
+import io.arewealive.core.base.values.IpPrefix;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings of this node for failover packages.
+ *
+ * @param scripts the directory of control scripts, each named like its package
+ * @param networks the networks whose service addresses this node may assign
+ * @param fenceFile the fence agents of the nodes
+ * @param watchdog the device for packages that ask for one
+ */
+public record PackageSettings(
+        Optional<Path> scripts,
+        List<IpPrefix> networks,
+        Optional<Path> fenceFile,
+        Path watchdog,
+        Duration watchdogTimeout) {
+
+    /** Returns the settings of a validated configuration. */
+    public static PackageSettings of(AwaConfig config) {
+        return new PackageSettings(
+                path(config, ExecKeys.PACKAGES),
+                IpPrefix.list(config.setting(ExecKeys.NETWORKS.name()).orElse("")),
+                path(config, ExecKeys.FENCE),
+                path(config, ExecKeys.WATCHDOG).orElse(Path.of(ExecKeys.DEFAULT_WATCHDOG)),
+                new SettingValues(config.texts().byKey(), new ConfigProblems()).get(ExecKeys.WATCHDOG_TIMEOUT));
+    }
+
+    /** Returns whether this node can run any package. */
+    public boolean isEnabled() {
+        return scripts.isPresent() || !networks.isEmpty();
+    }
+
+    private static Optional<Path> path(AwaConfig config, KeySpec<Path> key) {
+        return config.setting(key.name()).map(Path::of);
+    }
+}

@@ -1,0 +1,140 @@
+package io.arewealive.core.failover.packages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.failover.PackageChange;
+import io.arewealive.failover.PackageStatus.PackageState;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When fence agents and watchdogs end a run, in a {@link SimCluster}. The package begins on n1. */
+@Tag("R16")
+class HostGuardTest {
+    private SimCluster cluster;
+    private SimHost holder;
+
+    private void begin(SimCluster.Fence fence, int stopSeconds) {
+        cluster = new SimCluster(1, fence);
+        holder = cluster.hosts.get(0);
+        cluster.define(Map.of("preferred_owner", "n1", "stop_timeout", Integer.toString(stopSeconds)));
+        cluster.run(15);
+        assertEquals(List.of(holder), cluster.running());
+    }
+
+    @Test
+    void agentEndsTheWaitForTheStop() {
+        begin(SimCluster.Fence.AGENT, 600);
+
+        holder.freeze(1_000);
+        cluster.run(10);
+
+        assertMoved();
+        assertEquals(
+                List.of("n1"),
+                cluster.alerts.stream()
+                        .map(alert -> alert.event().details().get("fenced"))
+                        .toList());
+    }
+
+    @Test
+    void agentFencesAnOnlineNodeAfterItsFailedStop() {
+        begin(SimCluster.Fence.AGENT, 3);
+
+        failStop();
+
+        assertMoved();
+    }
+
+    @Test
+    void agentDoesNotFenceAwayTheQuorum() {
+        begin(SimCluster.Fence.AGENT, 3);
+        cluster.hosts.get(2).powerOff();
+
+        failStop();
+
+        assertEquals(List.of(), cluster.checks.fences);
+        assertEquals(PackageState.BLOCKED, cluster.shown().state());
+    }
+
+    @Test
+    void failedStopOfAnotherPackageCountsAgainstTheQuorum() {
+        begin(SimCluster.Fence.AGENT, 3);
+        Presence running = cluster.view().presence(holder.id).orElseThrow();
+        var failed = new Presence(
+                new Presence.Host(cluster.hosts.get(2).id, "n3", "", 1), Presence.State.STOP_FAILED, 0, running.run());
+        cluster.operate(operations -> operations
+                .define("web", Map.of())
+                .and(new Change(
+                        PresenceRecords.PRESENCES.writeAt(0, PresenceRecords.nameOf("web", failed.node()), failed))));
+
+        failStop();
+
+        assertEquals(List.of(), cluster.checks.fences);
+    }
+
+    @Test
+    void watchdogDoesNotCoverWhatIsFoundAfterTheReset() {
+        begin(SimCluster.Fence.WATCHDOG, 10);
+        holder.powerOff();
+        holder.behaviors.put(SimHost.Word.STOP, SimHost.Behavior.FAIL);
+        holder.startByHand();
+        holder.startServer();
+        cluster.run(30);
+        assertTrue(
+                cluster.criticalProblems().toString().contains("StopStray failed"),
+                cluster.criticalProblems()::toString);
+
+        holder.cut(1_000);
+        cluster.run(60);
+
+        assertEquals(List.of(holder), cluster.running());
+    }
+
+    @Test
+    void fenceThatIsGivenUpIsAnEvent() {
+        begin(SimCluster.Fence.AGENT, 3);
+        cluster.hosts.forEach(host -> host.behaviors.put(SimHost.Word.FENCE, SimHost.Behavior.HANG));
+
+        holder.cut(6);
+        cluster.run(30);
+
+        assertTrue(cluster.alerts.toString().contains("began to fence n1"), cluster.alerts::toString);
+    }
+
+    @Test
+    void watchdogReleasesAPackageThatCannotBeStopped() {
+        begin(SimCluster.Fence.WATCHDOG, 3);
+
+        failStop();
+
+        assertMoved();
+        assertEquals(List.of(), cluster.checks.fences);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"quorum_loss, freeze", "fence, yes"})
+    void watchdogIsRefusedBeside(String variable, String value) {
+        var refused = assertThrows(
+                IllegalArgumentException.class,
+                () -> PackageVariables.definitionOf(Map.of("watchdog", "yes", variable, value)));
+
+        assertTrue(refused.getMessage().startsWith("watchdog=yes with " + variable), refused::getMessage);
+    }
+
+    private void failStop() {
+        holder.behaviors.put(SimHost.Word.STOP, SimHost.Behavior.FAIL);
+        cluster.change(PackageChange.move(SimCluster.NAME, "n2"));
+        cluster.run(45);
+    }
+
+    private void assertMoved() {
+        assertTrue(!holder.programRuns && cluster.running().size() == 1, () -> String.join("\n", cluster.trace));
+    }
+}
