@@ -116,6 +116,11 @@
                   <name>(java-17-headless or java-21-headless or java-25-headless)</name>
                 </require>
                 <require>
+                  <name>systemd</name>
+                  <version>246</version>
+                  <greaterOrEqual>true</greaterOrEqual>
+                </require>
+                <require>
                   <name>/usr/sbin/ip</name>
                 </require>
                 <require>

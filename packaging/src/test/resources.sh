@@ -1,0 +1,45 @@
+# The steps of "run" for docs/resources.md: a mount and a systemd unit that needs it.
+
+# serves HOST
+serves() {
+  on "$1" 'findmnt /srv/site && systemctl is-active site && awa package status | grep -E "^site +running"'
+}
+
+step 'the doctor misses the drop-in for resources'
+for host in "${hosts[@]}"; do
+  mkdir -p "$work/$host"/{etc/awa/packages,srv/site}
+  cat >"$work/$host/etc/awa/packages/site.properties" <<'END'
+resource_1 = ocf:heartbeat:Filesystem device=tmpfs directory=/srv/site fstype=tmpfs
+resource_2 = systemd:site
+preferred_owner = db-1 db-2
+END
+  cat >"$work/$host/etc/systemd/system/site.service" <<'END'
+[Service]
+ExecStartPre=mountpoint /srv/site
+ExecStart=sleep infinity
+ExecStop=sh -c 'mountpoint /srv/site && touch /run/stopped-in-order'
+END
+done
+expect db-1 'AWA_PACKAGES=/etc/awa/packages awa doctor || true' 'install the drop-in'
+
+step 'with it, the host sees the mount'
+recipe=$(sed -n '/^```sh$/,/^```$/{/^```/!p;}' "${page%/*}/resources.md")
+for host in "${hosts[@]}"; do
+  on "$host" "set -e; $recipe" >"$work/output" 2>&1 || fail "$(cat "$work/output")"
+  all_healthy
+done
+expect db-1 'awa doctor || true' 'shares the mounts of the host'
+expect db-1 'echo "resource_1 = systemd:sight" >typo.properties; ! awa package init typo.properties' 'systemd cannot load it'
+on db-1 'awa package init /etc/awa/packages/site.properties'
+await 'db-1 has the resources' serves db-1
+
+step 'resources stop in order after the end of the server, and move when their unit fails'
+on db-1 'awa package ban site db-3; systemctl kill --kill-whom=main -s KILL awa'
+await 'the stop' on db-1 'test -e /run/stopped-in-order'
+all_healthy
+on db-2 'awa package move site db-2 --once'
+serves db-2
+on db-2 'systemctl kill -s KILL site'
+await 'db-1 has them again' serves db-1
+expect db-2 '! findmnt /srv/site && awa events' 'resource_2 .systemd:site., which returned 7'
+on db-1 'awa package delete site'
