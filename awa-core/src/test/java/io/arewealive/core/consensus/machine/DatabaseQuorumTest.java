@@ -118,7 +118,7 @@ class DatabaseQuorumTest {
         cluster.stop(1, 2, 3);
         cluster.syncNanos = 30_000_000;
         database.start(4, 5, 6);
-        cluster.hosts.values().forEach(host -> host.clockMillis = -host.self.port() % 3 * 100);
+        cluster.hosts.values().forEach(host -> host.clockMillis = -host.self.port() % 3 * 100L);
         long former = database.head().orElseThrow().term();
 
         cluster.runUntil(SOON, "a vote", () -> database.head().orElseThrow().term() > former);

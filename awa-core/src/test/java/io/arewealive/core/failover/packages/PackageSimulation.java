@@ -18,12 +18,13 @@ final class PackageSimulation {
     private static final long FAULT_PERIOD = 120 * SECOND;
     private static final int MAX_FAULT_SECONDS = 40;
     private static final int MAX_RECOVERY_SECONDS = 150;
+    private static final List<SimCluster.Fence> FENCES = List.of(SimCluster.Fence.values());
 
     final SimCluster cluster;
     private final SplittableRandom random;
 
     PackageSimulation(long seed) {
-        this(seed, SimCluster.Fence.values()[Math.floorMod(seed, SimCluster.Fence.values().length)]);
+        this(seed, FENCES.get(Math.floorMod(seed, FENCES.size())));
     }
 
     PackageSimulation(long seed, SimCluster.Fence fence) {
