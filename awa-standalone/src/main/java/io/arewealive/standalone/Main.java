@@ -78,6 +78,7 @@ public final class Main implements Callable<Integer> {
 
     private static CommandLine commands(Shell shell, StopTrigger stop, String... arguments) {
         var commands = new CommandLine(new Main());
+        CommandOverview.addTo(commands);
         selectCommands(subcommands(shell, stop), arguments)
                 .forEach((word, subcommand) -> commands.addSubcommand(word, subcommand.get()));
         commands.getSubcommands().values().forEach(Main::addHelp);

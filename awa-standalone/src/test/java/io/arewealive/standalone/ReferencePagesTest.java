@@ -83,6 +83,21 @@ class ReferencePagesTest {
     }
 
     @Test
+    void helpListsEachCommandInOneLine() {
+        CommandLine main = Main.commands(
+                new CommandFixture(home).shell(OutputStream.nullOutputStream(), OutputStream.nullOutputStream()));
+
+        assertEquals(
+                main.getHelp().subcommands().keySet().stream().sorted().toList(),
+                main.getUsageMessage(CommandLine.Help.Ansi.OFF)
+                        .lines()
+                        .filter(line -> line.matches(" +[a-z].*"))
+                        .map(line -> line.strip().split(" ", -1)[0])
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
     void commandsAgreeWithProgram() throws IOException {
         Shell shell = new CommandFixture(home).shell(OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
         List<CommandSpec> commands = leaves(Main.commands(shell, "help")).toList();
@@ -98,7 +113,8 @@ class ReferencePagesTest {
                 .collect(Collectors.groupingBy(
                         command -> command.qualifiedName().split(" ", -1)[1], LinkedHashMap::new, Collectors.toList()));
 
-        var text = new StringBuilder("\n## Common options\n\nMost commands accept these options:\n\n");
+        var text = new StringBuilder(
+                "\n## Common options\n\nMany commands share these options; `awa help COMMAND` shows which of them a command has:\n\n");
         common.forEach(text::append);
         groups.forEach((word, members) -> text.append(group(word, members, common)));
         assertGenerated("commands.md", text.toString());

@@ -1,0 +1,69 @@
+package io.arewealive.standalone;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/** The list of commands in {@code awa --help}, by task. */
+final class CommandOverview {
+    private static final String TEXT = """
+
+            Set up:
+              demo                 Try three servers on this machine
+              init                 Create a cluster, or the settings of this server
+              join                 Join a cluster with a token
+              join-token           Create or revoke such a token
+              server               Run a server in the foreground
+              config               Show, check and change settings
+              keys                 Manage the TLS keys
+
+            Observe:
+              status               Show all nodes and the current problems
+              events               Show what has happened
+              history              Show outages and availability
+              mib                  Print the SNMP MIB
+              nagios               Generate configuration for Nagios and Icinga
+
+            Run work on one node:
+              package              Operate addresses, disks and programs that fail over
+              schedule             Show, run and pause jobs
+              leadership           Show leaderships and their leaders
+              master               Show the master of the cluster
+              driver               Run a hook when this node gains or loses a leadership
+              kv                   Read and write the key-value store
+
+            Monitor and repair:
+              services             Show, start and stop monitored services
+              instances            Show, start and stop their machines
+              action               Show and change unfinished actions
+              command              Send a JSON command
+              check                Run checks and repairs on all nodes
+              local-check          Run checks on one node, without repairs
+              exec                 Show and test the programs that this node may run
+
+            Maintain the cluster:
+              node                 Show and edit the node table
+              changes              Show the changes of the node table
+              member               Show, add and remove voters
+              maintenance          Begin or end maintenance
+              rehearse             Show what the loss of a node would do
+
+            Diagnose and recover:
+              doctor               Check this machine and its settings
+              bundle               Collect diagnostics in a zip file
+              log                  Show and test the replicated log
+              backup               Write a backup
+              restore              Create a cluster from a backup
+              recover              Continue alone after the quorum is lost for good
+
+            Other:
+              generate-completion  Print a completion script for bash and zsh
+              help                 Show the details of a command
+            """;
+
+    private CommandOverview() {}
+
+    static void addTo(CommandLine main) {
+        main.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+        main.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> TEXT);
+    }
+}
