@@ -69,7 +69,7 @@
     <jmh.version>1.37</jmh.version>
 
     <awa.warnings>-Werror</awa.warnings>
-    <awa.errors>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</awa.errors>
+    <awa.errors>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:InlineMeSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</awa.errors>
     <!-- Error Prone looks at tests with -Plong: that takes as long as compiling all of them. -->
     <awa.errors.of-tests>-Xlint:-processing</awa.errors.of-tests>
 
@@ -357,6 +357,19 @@
   <build>
     <pluginManagement>
       <plugins>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <!-- On the class path: awa-core uses packages that their modules do not export. -->
+            <legacyMode>true</legacyMode>
+            <sourceFileExcludes>module-info.java</sourceFileExcludes>
+            <excludePackageNames>io.arewealive.internal:io.arewealive.show:io.arewealive.text:io.arewealive.history:io.arewealive.jmx.*:io.arewealive.snmp.*:io.arewealive.http.*</excludePackageNames>
+            <quiet>true</quiet>
+            <detectOfflineLinks>false</detectOfflineLinks>
+          </configuration>
+        </plugin>
         <plugin>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
@@ -774,15 +787,6 @@
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <configuration>
-              <doclint>all,-missing</doclint>
-              <!-- On the class path: awa-core uses packages that their modules do not export. -->
-              <legacyMode>true</legacyMode>
-              <sourceFileExcludes>module-info.java</sourceFileExcludes>
-              <quiet>true</quiet>
-              <detectOfflineLinks>false</detectOfflineLinks>
-            </configuration>
             <executions>
               <execution>
                 <goals>
@@ -808,7 +812,7 @@
     <profile>
       <id>long</id>
       <properties>
-        <awa.errors.of-tests>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:OFF -Xep:MemberName:OFF</awa.errors.of-tests>
+        <awa.errors.of-tests>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:OFF -Xep:MemberName:OFF -Xep:InlineMeSuggester:OFF</awa.errors.of-tests>
         <test.excluded>netns</test.excluded>
         <!-- The heap is for the simulation of 1,000 nodes. -->
         <test.jvm>-Dtest.thorough=true -XX:MaxRAMPercentage=70 -XX:NewRatio=5</test.jvm>

@@ -1,11 +1,22 @@
 package io.arewealive;
 
 import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.event.AwaListener;
 import io.arewealive.event.EventStream;
+import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobTask;
+import io.arewealive.failover.LeaderTask;
+import io.arewealive.failover.Leadership;
+import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.failover.Schedule;
+import io.arewealive.failover.ScheduledTask;
 import io.arewealive.heartbeat.Heartbeat;
+import io.arewealive.heartbeat.Monitoring;
 import io.arewealive.node.NodeId;
+import io.arewealive.part.Registration;
 import io.arewealive.status.LocalState;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,13 +49,55 @@ public interface Awa extends Cluster, AutoCloseable {
         return new LocalState(status().synced() ? LocalState.Phase.RUNNING : LocalState.Phase.JOINING);
     }
 
-    /** Leader election, scheduled jobs and locks. */
+    /** Runs a job once per due time on one node; see {@link Failover#schedule(String, Schedule, ScheduledTask)}. */
+    default Registration schedule(String name, Schedule schedule, ScheduledTask task) {
+        return failover().schedule(name, schedule, task);
+    }
+
+    /** Runs a job with retries, a time limit or other options; see {@link Failover#schedule(String, Schedule, JobOptions, JobTask)}. */
+    default Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
+        return failover().schedule(name, schedule, options, task);
+    }
+
+    /** Joins the election for a leadership; see {@link Failover#leadership(String, LeadershipOptions)}. */
+    default Leadership leadership(String name) {
+        return failover().leadership(name);
+    }
+
+    /** Joins the election for a leadership with a priority; see {@link Failover#leadership(String, LeadershipOptions)}. */
+    default Leadership leadership(String name, LeadershipOptions options) {
+        return failover().leadership(name, options);
+    }
+
+    /** Acquires a cluster-wide lock if it is free; see {@link Failover#tryLock}. */
+    default Optional<ClusterLock> tryLock(String name, Duration atMost) {
+        return failover().tryLock(name, atMost);
+    }
+
+    /** Runs a task under a cluster-wide lock if that is free, and renews the lock meanwhile; see {@link Failover#tryRun}. */
+    default boolean tryRun(String name, Duration atMost, LeaderTask task) throws Exception {
+        return failover().tryRun(name, atMost, task);
+    }
+
+    /** All operations for leader election, jobs, locks and hooks, such as waiting for a lock. */
     Failover failover();
 
     /** Service monitoring. */
+    default Monitoring monitoring() {
+        return heartbeat();
+    }
+
+    /** @deprecated Use {@link #monitoring}. */
+    @Deprecated
     Heartbeat heartbeat();
 
     /** Direct requests between nodes. */
+    default Requests requests() {
+        return questions();
+    }
+
+    /** @deprecated Use {@link #requests}. */
+    @Deprecated
     Questions questions();
 
     /** Adds a listener for both streams, starting with the next event. */
@@ -77,7 +130,7 @@ public interface Awa extends Cluster, AutoCloseable {
      * Leaves the cluster and ends all threads within 5 s. Idempotent.
      *
      * <p>Packages that run on this node are handed over first, which takes as long as they need to stop here and start elsewhere. No run of a job
-     * begins any more. One in progress has 3 of the 5 s to finish, or {@link io.arewealive.failover.JobOptions#withStopTimeout its own time}.
+     * begins any more. One in progress has 3 of the 5 s to finish, or {@link JobOptions#withStopTimeout its own time}.
      */
     @Override
     void close();

@@ -28,6 +28,12 @@ public interface Cluster {
      *
      * @param timeout how long to wait for the slowest node; 1 ms to 1 min
      */
+    default ClusterStatus refreshStatus(Duration timeout) {
+        return askStatus(timeout);
+    }
+
+    /** @deprecated Use {@link #refreshStatus(Duration)}. */
+    @Deprecated
     ClusterStatus askStatus(Duration timeout);
 
     /** The versioned table of nodes. */

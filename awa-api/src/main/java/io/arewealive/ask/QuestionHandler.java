@@ -1,16 +1,9 @@
 package io.arewealive.ask;
 
-/** Handles requests for one topic. Several threads call it at the same time. */
+/** @deprecated Use {@link RequestHandler}. */
+@Deprecated
 @FunctionalInterface
 public interface QuestionHandler {
-
-    /**
-     * Handles a request.
-     *
-     * @param from the name of the requesting node
-     * @param question the request
-     * @return the response; 0 to 1 MiB
-     * @throws Exception if the request fails; the requesting node receives the message
-     */
+    /** See {@link RequestHandler#handle}. */
     byte[] answer(String from, byte[] question) throws Exception;
 }

@@ -1,60 +1,44 @@
 package io.arewealive.ask;
 
+import io.arewealive.part.Registration;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Direct requests between nodes. They need no quorum and work in every part of a partitioned network. A request is sent once and arrives at
- * most once; nothing is stored.
- *
- * <pre>{@code
- * awa.questions().answer("cache.size", (from, question) -> Integer.toString(cache.size()).getBytes(UTF_8));
- *
- * for (Answer answer : awa.questions().ask("cache.size", new byte[0], Duration.ofSeconds(2))) { … }
- * }</pre>
- */
-public interface Questions {
+/** @deprecated Use {@link Requests}. */
+@Deprecated
+public interface Questions extends Requests {
+    /** See {@link Requests#MAX_BYTES}. */
+    int MAX_BYTES = Requests.MAX_BYTES;
 
-    /** The maximum size of a request or a response, in bytes. */
-    int MAX_BYTES = 1 << 20;
-
-    /**
-     * Registers a handler for a topic on this node, until the returned object is closed.
-     *
-     * @param topic 1 to 64 characters; a later handler for the same topic replaces this one
-     */
-    Handling answer(String topic, QuestionHandler handler);
-
-    /**
-     * Sends a request to these nodes and returns immediately. The listener receives each result as it arrives. The list may include this
-     * node.
-     *
-     * @param nodes the names of the nodes; for a name that is not in the node table, the result is {@link Answer.Missing} immediately
-     * @param question 0 to 1 MiB
-     * @param timeout when missing responses are reported as {@link Answer.Missing}; 1 ms to 10 min
-     * @param listener called once per node, by one thread at a time; must return quickly
-     */
-    void ask(String topic, Collection<String> nodes, byte[] question, Duration timeout, Consumer<Answer> listener);
-
-    /** Sends a request to all online nodes and waits for the results, which are returned in order of arrival. */
-    default List<Answer> ask(String topic, byte[] question, Duration timeout) throws InterruptedException {
-        List<String> nodes = online();
-        List<Answer> answers = Collections.synchronizedList(new ArrayList<>());
-        var pending = new java.util.concurrent.CountDownLatch(nodes.size());
-        ask(topic, nodes, question, timeout, answer -> {
-            answers.add(answer);
-            pending.countDown();
-        });
-        pending.await();
-        return List.copyOf(answers);
+    @Override
+    default Registration handle(String topic, RequestHandler handler) {
+        return answer(topic, handler::handle)::close;
     }
 
-    /** Returns the names of the nodes that are online, as observed by this node. */
+    @Override
+    default void send(
+            String topic, Collection<String> nodes, byte[] request, Duration timeout, Consumer<Answer> listener) {
+        ask(topic, nodes, request, timeout, listener);
+    }
+
+    @Override
     List<String> online();
+
+    /** @deprecated Use {@link Requests#handle}. */
+    @Deprecated
+    Handling answer(String topic, QuestionHandler handler);
+
+    /** @deprecated Use {@link Requests#send(String, Collection, byte[], Duration, Consumer)}. */
+    @Deprecated
+    void ask(String topic, Collection<String> nodes, byte[] question, Duration timeout, Consumer<Answer> listener);
+
+    /** @deprecated Use {@link Requests#send(String, byte[], Duration)}. */
+    @Deprecated
+    default List<Answer> ask(String topic, byte[] question, Duration timeout) throws InterruptedException {
+        return send(topic, question, timeout);
+    }
 
     /** A registered handler; {@link #close} removes it. Idempotent. */
     interface Handling extends AutoCloseable {

@@ -81,7 +81,13 @@ public record CheckResult(
     }
 
     /** Returns whether the check succeeded, possibly after a repair. */
-    public boolean isWell() {
+    public boolean isHealthy() {
         return state == CheckState.OK || state == CheckState.REPAIRED;
+    }
+
+    /** @deprecated Use {@link #isHealthy()}. */
+    @Deprecated
+    public boolean isWell() {
+        return isHealthy();
     }
 }

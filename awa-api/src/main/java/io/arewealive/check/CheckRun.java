@@ -29,7 +29,13 @@ public record CheckRun(String id, List<String> waiting, List<CheckResult> result
     }
 
     /** Returns whether the run is complete, so that no further results will arrive. */
-    public boolean isOver() {
+    public boolean isComplete() {
         return waiting.isEmpty();
+    }
+
+    /** @deprecated Use {@link #isComplete()}. */
+    @Deprecated
+    public boolean isOver() {
+        return isComplete();
     }
 }

@@ -39,4 +39,28 @@ public record CheckTerms(
     public Duration validity() {
         return lifetime.compareTo(patience) > 0 ? lifetime : patience;
     }
+
+    /** Returns how long to wait for results. */
+    public Duration timeout() {
+        return patience;
+    }
+
+    /** @deprecated Use {@link #timeout}. */
+    @Deprecated
+    @Override
+    public Duration patience() {
+        return patience;
+    }
+
+    /** Returns an operator's signature, for nodes that require one. */
+    public Optional<CheckSeal> signature() {
+        return seal;
+    }
+
+    /** @deprecated Use {@link #signature}. */
+    @Deprecated
+    @Override
+    public Optional<CheckSeal> seal() {
+        return seal;
+    }
 }

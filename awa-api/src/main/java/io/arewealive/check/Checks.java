@@ -16,10 +16,18 @@ import java.time.Duration;
 public interface Checks {
 
     /** The maximum number of checks in a run. */
-    int MOST = 1_000;
+    int MAX_CHECKS = 1_000;
+
+    /** @deprecated Use {@link #MAX_CHECKS}. */
+    @Deprecated
+    int MOST = MAX_CHECKS;
 
     /** The maximum length of the definition of a run, in characters. */
-    int MOST_CHARACTERS = 400_000;
+    int MAX_CHARACTERS = 400_000;
+
+    /** @deprecated Use {@link #MAX_CHARACTERS}. */
+    @Deprecated
+    int MOST_CHARACTERS = MAX_CHARACTERS;
 
     /**
      * Starts a run and returns immediately. Each node executes it once, even if it receives the request several times.

@@ -178,7 +178,7 @@ public sealed interface Outcome {
     }
 
     /**
-     * The command entered a log, but its outcome was not observed in time. Query it later with {@code NodeTable.fateOf}, or retry with the
+     * The command entered a log, but its outcome was not observed in time. Query it later with {@code NodeTable.outcomeOf}, or retry with the
      * same id.
      *
      * @param message what was observed

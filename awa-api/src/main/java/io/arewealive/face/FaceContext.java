@@ -36,6 +36,12 @@ public interface FaceContext extends FaceSettings {
      *
      * @param problems the current problems; empty if there are none
      */
+    default void reportProblems(List<Problem> problems) {
+        tell(problems);
+    }
+
+    /** @deprecated Use {@link #reportProblems(List)}. */
+    @Deprecated
     default void tell(List<Problem> problems) {}
 
     /**

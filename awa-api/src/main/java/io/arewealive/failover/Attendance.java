@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The response of a node to a driver in another process; see {@link Failover#attend}.
+ * The response of a node to a driver in another process; see {@link Failover#pollRemoteHook}.
  *
  * @param node the name of the node
  * @param takeover the leadership that the node holds; empty if it is not the leader
@@ -53,7 +53,7 @@ public record Attendance(String node, Optional<Takeover> takeover, Duration vali
                     Column.texts(
                             "why",
                             "Why this node was elected, one reason per entry.",
-                            answer -> answer.takeover().map(Takeover::why).orElse(List.of()))),
+                            answer -> answer.takeover().map(Takeover::reasons).orElse(List.of()))),
             row -> new Attendance(
                     row.text("node"),
                     row.maybeText("leadership")

@@ -7,7 +7,7 @@ import java.time.Duration;
  * exceeds its {@link #timeout} and ignores its interruption.
  *
  * <pre>{@code
- * awa.failover().addDriver("proxy", "master", new Driver() {
+ * awa.failover().addHook("proxy", "master", new Driver() {
  *     public void start(Takeover takeover) throws Exception {
  *         proxy.sendTo(takeover.node());
  *     }
@@ -47,6 +47,12 @@ public interface Driver {
      * <p>The node then does not wait for {@link #stop}, and does not hand the leadership over when a call fails: the call is retried until
      * it succeeds or the leadership changes again. The default is false.
      */
+    default boolean isNotification() {
+        return onlyTells();
+    }
+
+    /** @deprecated Use {@link #isNotification()}. */
+    @Deprecated
     default boolean onlyTells() {
         return false;
     }

@@ -1,6 +1,7 @@
 package io.arewealive.failover;
 
 import io.arewealive.failover.DriverStatus.DriverState;
+import io.arewealive.part.Internal;
 import io.arewealive.show.FailureText;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,10 @@ import java.util.function.Supplier;
  *
  * <p>For code that already knows whether the node is the leader. A control thread makes one call at a time, each on a thread of its own,
  * because a driver may ignore its interruption. Thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class DriverRun implements AutoCloseable {
 
     private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(1);
@@ -82,9 +86,9 @@ public final class DriverRun implements AutoCloseable {
         return status;
     }
 
-    /** Returns whether the driver only reports the leader; see {@link Driver#onlyTells}. */
+    /** Returns whether the driver only reports the leader; see {@link Driver#isNotification}. */
     public boolean onlyTells() {
-        return driver.onlyTells();
+        return driver.isNotification();
     }
 
     /** Sets the name of the node, for callers that learn it after construction. Has no effect once the node has been the leader. */
@@ -111,7 +115,7 @@ public final class DriverRun implements AutoCloseable {
      * After the node has lost the leadership, waits until the driver's {@code stop} has returned or failed once; does not wait for retries.
      */
     public synchronized void awaitStop() throws InterruptedException {
-        while (rules.isStopPending() && !driver.onlyTells()) {
+        while (rules.isStopPending() && !driver.isNotification()) {
             wait();
         }
     }
@@ -209,7 +213,7 @@ public final class DriverRun implements AutoCloseable {
             rules.startAbandoned();
             var unused = attempt.result().whenComplete((result, failure) -> abandonedStartEnded());
         }
-        if (!driver.onlyTells() && rules.resignation().filter(resign).isPresent()) {
+        if (!driver.isNotification() && rules.resignation().filter(resign).isPresent()) {
             rules.resigned();
         }
         notifyAll();
@@ -235,7 +239,7 @@ public final class DriverRun implements AutoCloseable {
      * delay the shutdown.
      */
     Duration closeTimeout() {
-        return driver.onlyTells()
+        return driver.isNotification()
                 ? REPORTER_CLOSE_TIMEOUT
                 : driver.timeout().plus(INTERRUPT_TIMEOUT).plus(INTERRUPT_TIMEOUT);
     }
@@ -248,7 +252,7 @@ public final class DriverRun implements AutoCloseable {
     public void close() {
         int calls;
         synchronized (this) {
-            calls = startThread.isPresent() && !driver.onlyTells() ? 2 : 1;
+            calls = startThread.isPresent() && !driver.isNotification() ? 2 : 1;
             tell(Optional.empty());
             rules.close();
             notifyAll();
@@ -258,7 +262,7 @@ public final class DriverRun implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (driver.onlyTells()) { // otherwise the thread still owes a stop, and ends after it
+        if (driver.isNotification()) { // otherwise the thread still owes a stop, and ends after it
             controlThread.interrupt();
         }
     }

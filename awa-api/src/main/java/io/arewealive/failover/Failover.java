@@ -91,6 +91,12 @@ public interface Failover {
      * @param leadership the leadership to follow; {@link LeadershipStatus#MASTER} is the leadership that every cluster has
      * @return stops and removes the driver when closed; {@code close} waits for the driver to stop, limited by {@link Driver#timeout}
      */
+    default Registration addHook(String name, String leadership, Driver driver) {
+        return addDriver(name, leadership, driver);
+    }
+
+    /** @deprecated Use {@link #addHook(String, String, Driver)}. */
+    @Deprecated
     Registration addDriver(String name, String leadership, Driver driver);
 
     /**
@@ -107,9 +113,21 @@ public interface Failover {
      * @throws IllegalArgumentException if this node itself has a driver of this name, if 64 drivers in other processes are registered here,
      *     or if the leadership belongs to a package
      */
+    default Attendance pollRemoteHook(DriverStatus status, Duration stop, Duration wait) throws InterruptedException {
+        return attend(status, stop, wait);
+    }
+
+    /** @deprecated Use {@link #pollRemoteHook(DriverStatus, Duration, Duration)}. */
+    @Deprecated
     Attendance attend(DriverStatus status, Duration stop, Duration wait) throws InterruptedException;
 
     /** Unregisters a driver in another process that has stopped everything it had started. */
+    default void removeRemoteHook(String driver) {
+        dismiss(driver);
+    }
+
+    /** @deprecated Use {@link #removeRemoteHook(String)}. */
+    @Deprecated
     void dismiss(String driver);
 
     /**

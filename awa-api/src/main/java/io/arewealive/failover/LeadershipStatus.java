@@ -53,7 +53,7 @@ public record LeadershipStatus(
                             "candidates",
                             "Names of all candidates, including the leader.",
                             LeadershipStatus::candidates),
-                    Column.texts("why", "Why that node was elected, one reason per entry.", LeadershipStatus::why),
+                    Column.texts("why", "Why that node was elected, one reason per entry.", LeadershipStatus::reasons),
                     Column.maybeText("problem", "Why the leader cannot be determined.", LeadershipStatus::problem),
                     Column.maybeText(
                             "next",
@@ -90,5 +90,17 @@ public record LeadershipStatus(
     public LeadershipStatus {
         candidates = List.copyOf(candidates);
         why = List.copyOf(why);
+    }
+
+    /** Returns why its node was chosen. */
+    public List<String> reasons() {
+        return why;
+    }
+
+    /** @deprecated Use {@link #reasons}. */
+    @Deprecated
+    @Override
+    public List<String> why() {
+        return why;
     }
 }

@@ -86,7 +86,7 @@ public record PackageStatus(
                             "addresses",
                             "Addresses at which clients reach the package, whichever node runs it.",
                             PackageStatus::addresses),
-                    Column.texts("why", "Why that node was chosen, one reason per entry.", PackageStatus::why),
+                    Column.texts("why", "Why that node was chosen, one reason per entry.", PackageStatus::reasons),
                     Column.maybeText("problem", "What went wrong with the package.", PackageStatus::problem)),
             row -> new PackageStatus(
                     row.text("name"),
@@ -104,5 +104,17 @@ public record PackageStatus(
         candidates = List.copyOf(candidates);
         addresses = List.copyOf(addresses);
         why = List.copyOf(why);
+    }
+
+    /** Returns why its node was chosen. */
+    public List<String> reasons() {
+        return why;
+    }
+
+    /** @deprecated Use {@link #reasons}. */
+    @Deprecated
+    @Override
+    public List<String> why() {
+        return why;
     }
 }

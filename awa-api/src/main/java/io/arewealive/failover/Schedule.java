@@ -13,6 +13,12 @@ import java.util.Objects;
 public sealed interface Schedule {
 
     /** Returns whether a single run makes up for missed due times. */
+    default boolean catchesUp() {
+        return makesUp();
+    }
+
+    /** @deprecated Use {@link #catchesUp()}. */
+    @Deprecated
     boolean makesUp();
 
     /** Returns a copy that discards due times that are more than a minute late. */
@@ -31,6 +37,13 @@ public sealed interface Schedule {
         public Cron {
             Objects.requireNonNull(expression, "expression");
             Objects.requireNonNull(zone, "zone");
+        }
+
+        /** @deprecated Use {@link #catchesUp}. */
+        @Deprecated
+        @Override
+        public boolean makesUp() {
+            return makesUp;
         }
 
         @Override
@@ -54,6 +67,13 @@ public sealed interface Schedule {
             if (interval.compareTo(Duration.ofSeconds(1)) < 0) {
                 throw new IllegalArgumentException("an interval of " + interval.toMillis() + " ms is shorter than 1 s");
             }
+        }
+
+        /** @deprecated Use {@link #catchesUp}. */
+        @Deprecated
+        @Override
+        public boolean makesUp() {
+            return makesUp;
         }
 
         @Override

@@ -48,8 +48,14 @@ public record ScheduleStatus(
     }
 
     /** Returns whether the run needs no attention: it is in progress or has succeeded. */
-    public boolean isWell() {
+    public boolean isHealthy() {
         return outcome == RunState.RUNNING || outcome == RunState.DONE;
+    }
+
+    /** @deprecated Use {@link #isHealthy()}. */
+    @Deprecated
+    public boolean isWell() {
+        return isHealthy();
     }
 
     /** Returns a copy whose outcome is {@link RunState#UNKNOWN}. */

@@ -37,4 +37,16 @@ public record Takeover(
                 "AWA_BEFORE",
                 before.orElse(""));
     }
+
+    /** Returns why its node was chosen. */
+    public List<String> reasons() {
+        return why;
+    }
+
+    /** @deprecated Use {@link #reasons}. */
+    @Deprecated
+    @Override
+    public List<String> why() {
+        return why;
+    }
 }

@@ -10,7 +10,11 @@ import java.util.List;
 public interface InstanceProvider {
 
     /** The maximum number of instances of one provider. */
-    int MOST = 1_000;
+    int MAX_INSTANCES = 1_000;
+
+    /** @deprecated Use {@link #MAX_INSTANCES}. */
+    @Deprecated
+    int MOST = MAX_INSTANCES;
 
     /**
      * Returns all instances.

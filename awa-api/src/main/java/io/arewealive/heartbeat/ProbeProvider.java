@@ -4,7 +4,7 @@ import io.arewealive.part.PartSettings;
 
 /**
  * Creates the probes of one kind, for {@code awa.services} and for checks. Found by {@link java.util.ServiceLoader}, or added to a node
- * with {@link Heartbeat#addKind}.
+ * with {@link Monitoring#addProbeType}.
  */
 public interface ProbeProvider {
 

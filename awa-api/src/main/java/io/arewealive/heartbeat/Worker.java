@@ -2,7 +2,7 @@ package io.arewealive.heartbeat;
 
 import java.util.List;
 
-/** Handles changes of services and instances; see {@link Heartbeat#addWorker}. */
+/** Handles changes of services and instances; see {@link Monitoring#addChangeHandler}. */
 @FunctionalInterface
 public interface Worker {
 

@@ -20,10 +20,10 @@ public record NextRun(Instant at, Instant due, Attempt attempt) {
      *
      * @param done up to when the due times count as done; with a fixed delay, when the last run ended
      */
-    public static NextRun scheduled(DueTimes times, boolean makesUp, Instant done, Instant now) {
+    public static NextRun scheduled(DueTimes times, boolean catchesUp, Instant done, Instant now) {
         Instant first = times.after(done);
         Instant due = times.isFixedDelay() || first.isAfter(now) ? first : latest(times, first, now);
-        if (makesUp || times.isFixedDelay()) {
+        if (catchesUp || times.isFixedDelay()) {
             return new NextRun(first, due, Attempt.FIRST);
         }
         Instant inTime = due.plus(MAX_DELAY).isBefore(now) ? times.after(now) : due;

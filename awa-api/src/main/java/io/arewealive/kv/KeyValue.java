@@ -20,7 +20,11 @@ public interface KeyValue extends Repeatable {
     Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     /** The maximum number of results of one call. */
-    int MOST = 10_000;
+    int MAX_RESULTS = 10_000;
+
+    /** @deprecated Use {@link #MAX_RESULTS}. */
+    @Deprecated
+    int MOST = MAX_RESULTS;
 
     /** Returns the current entry of a key with a linearizable read. */
     default Reading<Optional<KvEntry>> get(String key) {
@@ -50,13 +54,13 @@ public interface KeyValue extends Repeatable {
      *
      * @param directory a path like a key, or empty for the root
      * @param after the child after which to start; empty for the first
-     * @param limit the maximum number of children to return; 1 to {@link #MOST}
+     * @param limit the maximum number of children to return; 1 to {@link #MAX_RESULTS}
      */
     Reading<KvListing> list(String directory, String after, int limit, Consistency consistency, Duration timeout);
 
-    /** Lists the first {@link #MOST} children of a directory with a linearizable read. */
+    /** Lists the first {@link #MAX_RESULTS} children of a directory with a linearizable read. */
     default Reading<KvListing> list(String directory) {
-        return list(directory, "", MOST, Consistency.LINEAR, DEFAULT_TIMEOUT);
+        return list(directory, "", MAX_RESULTS, Consistency.LINEAR, DEFAULT_TIMEOUT);
     }
 
     /** Sets a key unconditionally. */
@@ -107,7 +111,7 @@ public interface KeyValue extends Repeatable {
      *
      * @param prefix any text; empty for all keys
      * @param revision 0 or more; if it is ahead of this node's revision, the call waits for it
-     * @param limit the maximum number of changes to return; 1 to {@link #MOST}
+     * @param limit the maximum number of changes to return; 1 to {@link #MAX_RESULTS}
      * @param wait how long to wait for the first change; at most 1 min, zero returns immediately
      * @throws InterruptedException if the thread was interrupted while waiting
      */
@@ -121,7 +125,7 @@ public interface KeyValue extends Repeatable {
         return watch(prefix, stats().revision(), listener);
     }
 
-    /** Returns the active leases as known to this node, at most {@link #MOST}. */
+    /** Returns the active leases as known to this node, at most {@link #MAX_RESULTS}. */
     List<KvLease> leases();
 
     /** Returns statistics of the store as known to this node. */

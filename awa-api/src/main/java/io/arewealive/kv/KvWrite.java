@@ -34,10 +34,18 @@ public sealed interface KvWrite {
     }
 
     /** The minimum time to live of a lease. */
-    Duration SHORTEST_LEASE = Duration.ofSeconds(1);
+    Duration MIN_LEASE = Duration.ofSeconds(1);
+
+    /** @deprecated Use {@link #MIN_LEASE}. */
+    @Deprecated
+    Duration SHORTEST_LEASE = MIN_LEASE;
 
     /** The maximum time to live of a lease. */
-    Duration LONGEST_LEASE = Duration.ofHours(24);
+    Duration MAX_LEASE = Duration.ofHours(24);
+
+    /** @deprecated Use {@link #MAX_LEASE}. */
+    @Deprecated
+    Duration LONGEST_LEASE = MAX_LEASE;
 
     /** Sets a key unconditionally. */
     record Set(String key, KvValue value, long lease) implements Put {
@@ -103,7 +111,7 @@ public sealed interface KvWrite {
      */
     record Grant(Duration timeToLive) implements KvWrite {
         public Grant {
-            if (timeToLive.compareTo(SHORTEST_LEASE) < 0 || timeToLive.compareTo(LONGEST_LEASE) > 0) {
+            if (timeToLive.compareTo(MIN_LEASE) < 0 || timeToLive.compareTo(MAX_LEASE) > 0) {
                 throw new IllegalArgumentException(
                         "a lease of " + timeToLive.toString().substring(2).toLowerCase(Locale.ROOT)
                                 + " must lie between 1 s and 24 h");
@@ -158,14 +166,18 @@ public sealed interface KvWrite {
     record All(List<KvWrite> writes) implements KvWrite {
 
         /** The maximum number of writes in a transaction. */
-        public static final int MOST = 1_000;
+        public static final int MAX_WRITES = 1_000;
+
+        /** @deprecated Use {@link #MAX_WRITES}. */
+        @Deprecated
+        public static final int MOST = MAX_WRITES;
 
         /** Copies the list, and checks that no two writes concern the same key or lease. */
         public All {
             writes = List.copyOf(writes);
-            if (writes.isEmpty() || writes.size() > MOST) {
+            if (writes.isEmpty() || writes.size() > MAX_WRITES) {
                 throw new IllegalArgumentException(
-                        writes.size() + " writes in a transaction; there must be 1 to " + MOST);
+                        writes.size() + " writes in a transaction; there must be 1 to " + MAX_WRITES);
             }
             var subjects = new HashSet<String>();
             for (KvWrite write : writes) {

@@ -17,6 +17,12 @@ public interface Log extends Repeatable {
     LogStatus status();
 
     /** Makes a node a preferred voter. */
+    default Outcome addVoter(NodeId node) {
+        return add(node);
+    }
+
+    /** @deprecated Use {@link #addVoter(NodeId)}. */
+    @Deprecated
     default Outcome add(NodeId node) {
         return add(newCommandId(), node, NodeTable.DEFAULT_TIMEOUT);
     }
@@ -30,9 +36,21 @@ public interface Log extends Repeatable {
      *
      * @param timeout how long to wait; 1 ms to 10 min
      */
+    default Outcome addVoter(CommandId commandId, NodeId node, Duration timeout) {
+        return add(commandId, node, timeout);
+    }
+
+    /** @deprecated Use {@link #addVoter(CommandId, NodeId, Duration)}. */
+    @Deprecated
     Outcome add(CommandId commandId, NodeId node, Duration timeout);
 
     /** Removes a node from the voters. */
+    default Outcome removeVoter(NodeId node) {
+        return remove(node);
+    }
+
+    /** @deprecated Use {@link #removeVoter(NodeId)}. */
+    @Deprecated
     default Outcome remove(NodeId node) {
         return remove(newCommandId(), node, NodeTable.DEFAULT_TIMEOUT);
     }
@@ -46,6 +64,12 @@ public interface Log extends Repeatable {
      *
      * @param timeout how long to wait; 1 ms to 10 min
      */
+    default Outcome removeVoter(CommandId commandId, NodeId node, Duration timeout) {
+        return remove(commandId, node, timeout);
+    }
+
+    /** @deprecated Use {@link #removeVoter(CommandId, NodeId, Duration)}. */
+    @Deprecated
     Outcome remove(CommandId commandId, NodeId node, Duration timeout);
 
     /**

@@ -19,10 +19,18 @@ public interface Maintenance extends Repeatable {
     Duration DEFAULT_TIME = Duration.ofHours(2);
 
     /** The maximum duration. */
-    Duration LONGEST_TIME = Duration.ofDays(30);
+    Duration MAX_TIME = Duration.ofDays(30);
+
+    /** @deprecated Use {@link #MAX_TIME}. */
+    @Deprecated
+    Duration LONGEST_TIME = MAX_TIME;
 
     /** The minimum duration. */
-    Duration SHORTEST_TIME = Duration.ofSeconds(1);
+    Duration MIN_TIME = Duration.ofSeconds(1);
+
+    /** @deprecated Use {@link #MIN_TIME}. */
+    @Deprecated
+    Duration SHORTEST_TIME = MIN_TIME;
 
     /** The maximum length of a reason, in characters. */
     int MAX_REASON = 200;
@@ -31,7 +39,7 @@ public interface Maintenance extends Repeatable {
      * Starts maintenance, or replaces the current one with another duration.
      *
      * @param node the node; empty for the whole cluster
-     * @param time the duration, from {@link #SHORTEST_TIME} to {@link #LONGEST_TIME}
+     * @param time the duration, from {@link #MIN_TIME} to {@link #MAX_TIME}
      * @param reason at most {@link #MAX_REASON} characters; may be empty
      * @param timeout how long to wait for the outcome
      */
@@ -50,7 +58,7 @@ public interface Maintenance extends Repeatable {
      * stays on its node.
      *
      * @param resource {@code package.NAME}, {@code service.NAME} or {@code instance.NAME}
-     * @param time the duration, from {@link #SHORTEST_TIME} to {@link #LONGEST_TIME}
+     * @param time the duration, from {@link #MIN_TIME} to {@link #MAX_TIME}
      * @param reason at most {@link #MAX_REASON} characters; may be empty
      * @param timeout how long to wait for the outcome
      */
@@ -73,7 +81,7 @@ public interface Maintenance extends Repeatable {
      * @throws IllegalArgumentException if the duration is out of range
      */
     static Duration requireTime(Duration time) {
-        if (time.compareTo(SHORTEST_TIME) < 0 || time.compareTo(LONGEST_TIME) > 0) {
+        if (time.compareTo(MIN_TIME) < 0 || time.compareTo(MAX_TIME) > 0) {
             throw new IllegalArgumentException(
                     "a maintenance duration of " + time.toSeconds() + " s must lie between 1 s and 30 d");
         }

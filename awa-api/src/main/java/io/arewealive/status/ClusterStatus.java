@@ -227,7 +227,7 @@ public record ClusterStatus(
                 .map(JobStatus::name)
                 .collect(Collectors.toSet());
         return schedules().stream()
-                .filter(run -> !run.isWell() && !healthy.contains(run.name()))
+                .filter(run -> !run.isHealthy() && !healthy.contains(run.name()))
                 .toList();
     }
 

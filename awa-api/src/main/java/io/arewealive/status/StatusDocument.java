@@ -1,6 +1,7 @@
 package io.arewealive.status;
 
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.part.Internal;
 import io.arewealive.show.Documents;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -10,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The document that {@code awa status --json} and {@code /status.json} write, in the form of {@link Documents}. Members never change their
  * meaning within a {@code schema}; new ones may be added.
+ *
+ * @hidden
  */
+@Internal
 @SuppressWarnings("exports") // users do not need JSpecify on the module path
 public final class StatusDocument {
 

@@ -54,7 +54,7 @@ class DriverRunTest {
         }
 
         @Override
-        public boolean onlyTells() {
+        public boolean isNotification() {
             return onlyTells;
         }
 

@@ -26,11 +26,11 @@ record RemoteChecks(Link link, String author) implements Checks {
                 checks,
                 String.join(",", terms.nodes()),
                 terms.repairs(),
-                terms.patience().toMillis(),
+                terms.timeout().toMillis(),
                 terms.lifetime().toMillis(),
-                terms.seal().map(CheckSeal::id).orElse(""),
-                terms.seal().map(seal -> seal.expires().toEpochMilli()).orElse(0L),
-                terms.seal().map(CheckSeal::signature).orElse(""),
+                terms.signature().map(CheckSeal::id).orElse(""),
+                terms.signature().map(seal -> seal.expires().toEpochMilli()).orElse(0L),
+                terms.signature().map(CheckSeal::signature).orElse(""),
                 UUID.randomUUID().toString(),
                 author));
     }

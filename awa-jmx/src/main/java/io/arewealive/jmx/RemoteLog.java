@@ -33,11 +33,13 @@ record RemoteLog(Link link, String author) implements Log {
     }
 
     @Override
+    @Deprecated
     public Outcome add(CommandId commandId, NodeId node, Duration timeout) {
         return RemoteCommand.run(link, author, TYPE, "addMember", commandId, timeout, node.toString());
     }
 
     @Override
+    @Deprecated
     public Outcome remove(CommandId commandId, NodeId node, Duration timeout) {
         return RemoteCommand.run(link, author, TYPE, "removeMember", commandId, timeout, node.toString());
     }

@@ -62,7 +62,7 @@ class RemoteAwaIT {
     @Test
     void returnsPublishedStatus() {
         assertEquals(awa.status(), remote.status());
-        assertEquals(awa.status(), remote.askStatus(Duration.ofSeconds(1)));
+        assertEquals(awa.status(), remote.refreshStatus(Duration.ofSeconds(1)));
     }
 
     @Test
@@ -98,8 +98,8 @@ class RemoteAwaIT {
         assertEquals(
                 new Outcome.Done(commandId, 4, false, 2),
                 nodes.add(commandId, "web-4", "127.0.0.4", 7800, NodeTable.DEFAULT_TIMEOUT));
-        assertEquals(new Outcome.Done(commandId, 4, false, 2), nodes.fateOf(commandId));
-        assertInstanceOf(Outcome.Unknown.class, nodes.fateOf(CommandId.madeAt(1)));
+        assertEquals(new Outcome.Done(commandId, 4, false, 2), nodes.outcomeOf(commandId));
+        assertInstanceOf(Outcome.Unknown.class, nodes.outcomeOf(CommandId.madeAt(1)));
         assertInstanceOf(Outcome.Refused.class, nodes.add("web-4", "127.0.0.4", 7800));
         assertInstanceOf(Outcome.Done.class, nodes.update(id, NodeEdit.none().withPort(7900)));
         assertEquals(7900, nodes.find("web-2").orElseThrow().port());
@@ -226,7 +226,7 @@ class RemoteAwaIT {
         var release = new CountDownLatch(1);
         awa.onAskStatus(() -> await(release));
         try (var impatient = RemoteAwa.connect(connector.url(), "operator", "secret", Duration.ofMillis(500))) {
-            var failure = assertThrows(RemoteAwaException.class, () -> impatient.askStatus(Duration.ofMillis(1)));
+            var failure = assertThrows(RemoteAwaException.class, () -> impatient.refreshStatus(Duration.ofMillis(1)));
 
             assertEquals(Reason.NO_ANSWER, failure.reason());
         } finally {

@@ -58,7 +58,8 @@ final class AgentView implements AutoCloseable {
                         settings.address(),
                         settings.principals(),
                         identity,
-                        new Agent.Host(node, work -> context.thread("awa-snmp-" + node, work), context::tell)),
+                        new Agent.Host(
+                                node, work -> context.thread("awa-snmp-" + node, work), context::reportProblems)),
                 cluster,
                 mib,
                 views);

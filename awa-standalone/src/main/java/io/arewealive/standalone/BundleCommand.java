@@ -136,7 +136,7 @@ final class BundleCommand implements Callable<Integer> {
     }
 
     private static ClusterStatus status(Server server) {
-        return server.askStatus(STATUS_TIMEOUT);
+        return server.refreshStatus(STATUS_TIMEOUT);
     }
 
     private static String changes(Server server) {

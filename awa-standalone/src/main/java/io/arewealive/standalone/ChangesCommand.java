@@ -66,7 +66,7 @@ final class ChangesCommand extends ServerCommand {
     }
 
     private int showOutcome(Server server, CommandId command) {
-        Outcome outcome = server.nodes().fateOf(command);
+        Outcome outcome = server.nodes().outcomeOf(command);
         shell().print(
                         printing().json()
                                 ? JsonText.pretty(Outcomes.json(outcome, NUMBERED))

@@ -102,7 +102,7 @@ final class CheckCommand extends ServerCommand {
 
     /** Returns the time to wait for results if {@code --wait} is not given: that of {@code --timeout}, or the default. */
     static Duration waitTime(ServerCommand command) {
-        return command.explicitTimeout().orElse(CheckTerms.ALL.patience());
+        return command.explicitTimeout().orElse(CheckTerms.ALL.timeout());
     }
 
     /** Starts the checks, waits for the results and prints them. Returns the exit code. */
@@ -113,8 +113,8 @@ final class CheckCommand extends ServerCommand {
         } catch (RemoteAwaException e) {
             throw new CommandFailed(Exit.STATUS_NOT_KNOWN, String.valueOf(e.getMessage()));
         }
-        long end = System.nanoTime() + terms.patience().plusSeconds(2).toNanos();
-        while (!run.isOver() && System.nanoTime() - end < 0) {
+        long end = System.nanoTime() + terms.timeout().plusSeconds(2).toNanos();
+        while (!run.isComplete() && System.nanoTime() - end < 0) {
             if (command.shell().terminal().isOutputTerminal()) {
                 command.shell().say(run.waiting().size() + " nodes have not responded yet");
             }
@@ -135,6 +135,6 @@ final class CheckCommand extends ServerCommand {
         if (results.stream().anyMatch(result -> result.state() == CheckState.FAILED)) {
             return FAILED;
         }
-        return results.stream().allMatch(CheckResult::isWell) ? Exit.DONE : Exit.FAILED;
+        return results.stream().allMatch(CheckResult::isHealthy) ? Exit.DONE : Exit.FAILED;
     }
 }

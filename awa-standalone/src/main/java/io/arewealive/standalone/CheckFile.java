@@ -22,7 +22,7 @@ import java.util.UUID;
 /** Reads files with check definitions, and signs their contents. */
 final class CheckFile {
 
-    private static final int MAX_BYTES = Checks.MOST_CHARACTERS * 4;
+    private static final int MAX_BYTES = Checks.MAX_CHARACTERS * 4;
     private static final int MAX_KEY_BYTES = 64 * 1024;
 
     private CheckFile() {}

@@ -68,7 +68,7 @@ final class DoctorRun {
 
     private Optional<ClusterStatus> status(List<Finding> found) {
         try (Server server = serverOptions.connect(shell)) {
-            return Optional.of(server.askStatus(STATUS_TIMEOUT));
+            return Optional.of(server.refreshStatus(STATUS_TIMEOUT));
         } catch (NoServerException e) {
             return Optional.empty();
         } catch (NotPermittedException e) {

@@ -43,7 +43,7 @@ final class KvListCommand extends KvReadCommand {
                     .list(
                             directory,
                             after,
-                            KeyValue.MOST,
+                            KeyValue.MAX_RESULTS,
                             consistency(),
                             serverOptions().timeout());
             if (!(reading instanceof Reading.Found<KvListing> found)) {

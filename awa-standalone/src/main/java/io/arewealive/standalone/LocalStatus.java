@@ -31,7 +31,7 @@ final class LocalStatus {
         response = BackgroundTask.call("awa-local-status", () -> {
             try (Server server = servers.get()) {
                 connected.countDown();
-                return server.askStatus(statusTimeout);
+                return server.refreshStatus(statusTimeout);
             }
         });
         CompletableFuture<?> unused = response.whenComplete((status, failure) -> connected.countDown());

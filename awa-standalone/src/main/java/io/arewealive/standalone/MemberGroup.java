@@ -69,7 +69,7 @@ final class MemberGroup extends Group {
 
         @Override
         Outcome changePreference(Log log, CommandId id, NodeId node, Duration timeout) {
-            return log.add(id, node, timeout);
+            return log.addVoter(id, node, timeout);
         }
     }
 
@@ -89,7 +89,7 @@ final class MemberGroup extends Group {
 
         @Override
         Outcome changePreference(Log log, CommandId id, NodeId node, Duration timeout) {
-            return log.remove(id, node, timeout);
+            return log.removeVoter(id, node, timeout);
         }
     }
 

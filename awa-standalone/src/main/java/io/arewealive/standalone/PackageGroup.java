@@ -345,10 +345,10 @@ final class PackageGroup extends Group {
             } else {
                 shell().print(SectionTable.lines(Section.PACKAGES, all, usesColors()));
             }
-            return all.stream().allMatch(StatusCommand::isWell) ? Exit.DONE : Exit.FAILED;
+            return all.stream().allMatch(StatusCommand::isHealthy) ? Exit.DONE : Exit.FAILED;
         }
 
-        private static boolean isWell(PackageStatus each) {
+        private static boolean isHealthy(PackageStatus each) {
             return each.state() == PackageState.RUNNING || each.state() == PackageState.HALTED;
         }
     }

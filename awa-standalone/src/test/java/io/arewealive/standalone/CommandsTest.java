@@ -473,7 +473,7 @@ class CommandsTest {
     @Test
     @Tag("A12")
     void reportsOutcomeOfEarlierCommand() {
-        when(awa.servers.nodes.fateOf(ID))
+        when(awa.servers.nodes.outcomeOf(ID))
                 .thenReturn(new Outcome.Done(ID, 18, false, 2))
                 .thenReturn(new Outcome.Refused(ID, Refusal.NO_MATCH, "taken"))
                 .thenReturn(new Outcome.Unknown(ID, "it may still come"));

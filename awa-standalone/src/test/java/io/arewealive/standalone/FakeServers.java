@@ -110,7 +110,7 @@ final class FakeServers implements Servers {
     private Server server() {
         var server = Mockito.mock(Server.class);
         when(server.status()).thenReturn(status);
-        when(server.askStatus(any())).thenReturn(status);
+        when(server.refreshStatus(any())).thenReturn(status);
         when(server.nodes()).thenReturn(nodes);
         when(server.keyValue()).thenReturn(keyValue);
         when(server.log())

@@ -85,7 +85,7 @@ class NearAndFarIT {
         Node added = asAlice.nodes().find(name).orElseThrow();
         await("the node may be removed from the voters")
                 .atMost(LONGEST)
-                .until(() -> asAlice.log().remove(added.id()).isDone());
+                .until(() -> asAlice.log().removeVoter(added.id()).isDone());
         assertDone(asAlice.settings().set(asAlice.settings().newCommandId(), "awa.notify.hold", hold, LONGEST));
         assertDone(asAlice.maintenance()
                 .begin(

@@ -178,6 +178,7 @@ public final class FakeAwa implements Awa {
     }
 
     @Override
+    @Deprecated
     public Questions questions() {
         throw new UnsupportedOperationException("management asks no other nodes");
     }
@@ -214,6 +215,7 @@ public final class FakeAwa implements Awa {
     }
 
     @Override
+    @Deprecated
     public Heartbeat heartbeat() {
         return new Heartbeat() {
             @Override
@@ -222,16 +224,19 @@ public final class FakeAwa implements Awa {
             }
 
             @Override
+            @Deprecated
             public Registration addKind(ProbeProvider provider) {
                 return () -> {};
             }
 
             @Override
+            @Deprecated
             public Registration addInstances(String name, InstanceProvider provider, Duration interval) {
                 return () -> {};
             }
 
             @Override
+            @Deprecated
             public Registration addWorker(String name, Worker worker) {
                 return () -> {};
             }
@@ -254,6 +259,7 @@ public final class FakeAwa implements Awa {
     }
 
     @Override
+    @Deprecated
     public ClusterStatus askStatus(Duration timeout) {
         onAskStatus.run();
         return status.get();

@@ -56,6 +56,7 @@ public class FakeContext implements FaceContext {
     }
 
     @Override
+    @Deprecated
     public void tell(List<Problem> problems) {
         reportedProblems.addAll(problems);
     }

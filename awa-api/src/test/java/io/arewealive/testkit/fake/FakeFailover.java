@@ -44,6 +44,7 @@ public final class FakeFailover implements Failover {
     }
 
     @Override
+    @Deprecated
     public synchronized Attendance attend(DriverStatus how, Duration stop, Duration wait) throws InterruptedException {
         long end = System.nanoTime() + wait.toNanos();
         while (how.token().orElse(0) == takeover.map(Takeover::token).orElse(0L) && System.nanoTime() - end < 0) {
@@ -53,6 +54,7 @@ public final class FakeFailover implements Failover {
     }
 
     @Override
+    @Deprecated
     public synchronized void dismiss(String driver) {
         dismissed = Optional.of(driver);
     }
@@ -68,6 +70,7 @@ public final class FakeFailover implements Failover {
     }
 
     @Override
+    @Deprecated
     public Registration addDriver(String name, String leadership, Driver driver) {
         throw new UnsupportedOperationException("management drives nothing");
     }

@@ -123,7 +123,7 @@ public final class FakeTable implements NodeTable {
 
     @Override
     public Outcome delete(CommandId commandId, NodeId id, boolean force, Duration timeout) {
-        if (fateOf(commandId) instanceof Done done) {
+        if (outcomeOf(commandId) instanceof Done done) {
             return new Done(commandId, done.number(), true, 2);
         }
         var row = find(id.toString());
@@ -137,6 +137,7 @@ public final class FakeTable implements NodeTable {
     }
 
     @Override
+    @Deprecated
     public synchronized Outcome fateOf(CommandId commandId) {
         return changes.stream()
                 .filter(change -> change.commandId().equals(commandId))

@@ -1,7 +1,7 @@
 package io.arewealive.core.node;
 
 import io.arewealive.StartException;
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.failover.hook.ScriptDriver;
@@ -27,7 +27,6 @@ import io.arewealive.core.settings.WorkerSettings;
 import io.arewealive.event.Events;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.LeadershipStatus;
-import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import java.io.IOException;
@@ -46,7 +45,7 @@ final class Controllers {
     private final ControllerContext context;
     private final NodeExec exec;
     private final LeadershipController leaderships;
-    private final Heartbeat heartbeat;
+    private final CoreMonitoring monitoring;
     private final ServiceMonitor services;
     private final ActionExecutor executor;
     private final UnservedPackages unservedPackages;
@@ -58,12 +57,12 @@ final class Controllers {
      *
      * @param exec runs external programs
      * @param events the stored events
-     * @param questions sends requests to other nodes
+     * @param requests sends requests to other nodes
      * @param status the cluster as observed by this node
      * @param data the data directory; empty if this node stores nothing on disk
      */
     record Resources(
-            NodeExec exec, Events events, Questions questions, Supplier<ClusterStatus> status, Optional<Path> data) {}
+            NodeExec exec, Events events, Requests requests, Supplier<ClusterStatus> status, Optional<Path> data) {}
 
     Controllers(
             Threads threads, AwaConfig config, CloseSequence closing, ControllerContext context, Resources resources) {
@@ -86,7 +85,7 @@ final class Controllers {
         this.executor = closing.add(new ActionExecutor(threads, services::find, context));
         var workers = new Workers(leaderships, context, resources.events());
         WorkerSettings.of(config).forEach(worker -> workers.add(worker.name(), new ProgramWorker(worker, exec)));
-        this.heartbeat = new CoreHeartbeat(services, workers, probeTypes);
+        this.monitoring = new CoreMonitoring(services, workers, probeTypes);
     }
 
     private CheckService checks(
@@ -98,7 +97,7 @@ final class Controllers {
                 allowed.group(),
                 resources.data().map(directory -> directory.resolve("checks")));
         try {
-            return new CheckService(threads, rules, probeTypes, probeContext, resources.questions(), context);
+            return new CheckService(threads, rules, probeTypes, probeContext, resources.requests(), context);
         } catch (IOException e) {
             throw new StartException(
                     StartException.Reason.DATA_NOT_WRITABLE,
@@ -115,8 +114,8 @@ final class Controllers {
         return leaderships;
     }
 
-    Heartbeat heartbeat() {
-        return heartbeat;
+    CoreMonitoring monitoring() {
+        return monitoring;
     }
 
     /**
@@ -161,7 +160,7 @@ final class Controllers {
         if (driver instanceof ScriptDriver script) {
             script.setExecutor(exec);
         }
-        leaderships.addDriver(settings.name(), settings.leadership(), driver); // registered until the node is closed
+        leaderships.addHook(settings.name(), settings.leadership(), driver); // registered until the node is closed
     }
 
     /** Notifies the components of a new snapshot. Called from the loop only; returns immediately. */

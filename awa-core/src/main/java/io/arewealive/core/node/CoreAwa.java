@@ -4,6 +4,7 @@ import io.arewealive.Awa;
 import io.arewealive.StartException;
 import io.arewealive.ask.Questions;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.network.requests.NodeRequests;
 import io.arewealive.core.runtime.publish.EventBus;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.event.AwaListener;
@@ -22,8 +23,8 @@ final class CoreAwa extends CoreCluster implements Awa {
 
     private final SnapshotHolder snapshots;
     private final Failover failover;
-    private final Heartbeat heartbeat;
-    private final Questions questions;
+    private final CoreMonitoring monitoring;
+    private final NodeRequests requests;
     private final EventBus bus;
     private final Messages messages;
     private final Supplier<LocalState> localState;
@@ -34,8 +35,8 @@ final class CoreAwa extends CoreCluster implements Awa {
             Sources sources,
             CommandSubmitter commands,
             Failover failover,
-            Heartbeat heartbeat,
-            Questions questions,
+            CoreMonitoring monitoring,
+            NodeRequests requests,
             EventBus bus,
             Supplier<LocalState> localState,
             boolean failFast,
@@ -43,8 +44,8 @@ final class CoreAwa extends CoreCluster implements Awa {
         super(sources, commands, false);
         this.snapshots = sources.snapshots();
         this.failover = failover;
-        this.heartbeat = heartbeat;
-        this.questions = questions;
+        this.monitoring = monitoring;
+        this.requests = requests;
         this.bus = bus;
         this.messages = commands.messages();
         this.localState = localState;
@@ -63,8 +64,9 @@ final class CoreAwa extends CoreCluster implements Awa {
     }
 
     @Override
+    @Deprecated
     public Questions questions() {
-        return questions;
+        return requests;
     }
 
     @Override
@@ -73,8 +75,9 @@ final class CoreAwa extends CoreCluster implements Awa {
     }
 
     @Override
+    @Deprecated
     public Heartbeat heartbeat() {
-        return heartbeat;
+        return monitoring;
     }
 
     @Override

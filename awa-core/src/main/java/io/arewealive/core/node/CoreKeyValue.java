@@ -76,8 +76,8 @@ final class CoreKeyValue implements KeyValue {
     }
 
     private static void requireLimit(int limit) {
-        if (limit < 1 || limit > MOST) {
-            throw new IllegalArgumentException("limit " + limit + " must lie between 1 and " + MOST);
+        if (limit < 1 || limit > MAX_RESULTS) {
+            throw new IllegalArgumentException("limit " + limit + " must lie between 1 and " + MAX_RESULTS);
         }
     }
 
@@ -143,7 +143,7 @@ final class CoreKeyValue implements KeyValue {
 
     @Override
     public List<KvLease> leases() {
-        return keys().view().leases(MOST);
+        return keys().view().leases(MAX_RESULTS);
     }
 
     @Override

@@ -42,11 +42,13 @@ final class CoreLog implements Log {
     }
 
     @Override
+    @Deprecated
     public Outcome add(CommandId commandId, NodeId node, Duration timeout) {
         return changeVoter(commandId, node, true, timeout);
     }
 
     @Override
+    @Deprecated
     public Outcome remove(CommandId commandId, NodeId node, Duration timeout) {
         return changeVoter(commandId, node, false, timeout);
     }

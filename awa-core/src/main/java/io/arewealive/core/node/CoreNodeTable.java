@@ -108,6 +108,7 @@ final class CoreNodeTable implements NodeTable {
     }
 
     @Override
+    @Deprecated
     public Outcome fateOf(CommandId commandId) {
         return commands.calls()
                 .ask(

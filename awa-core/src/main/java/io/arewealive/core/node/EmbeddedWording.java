@@ -32,7 +32,7 @@ final class EmbeddedWording implements UnaryOperator<String> {
             rule("awa node add " + VALUE + " HOST PORT", "nodes().add(\"$1\", host, port)"),
             rule("awa node delete( " + VALUE + ")?", "nodes().delete(…)"),
             rule("`?awa node list`?", "nodes().list()"),
-            rule("awa member (add|remove)", "log().$1(…)"),
+            rule("awa member (add|remove)", "log().$1Voter(…)"),
             rule("awa maintenance off package\\." + VALUE, "maintenance().endFor(…)"),
             rule("awa maintenance off " + VALUE, "maintenance().end(…)"),
             rule("the key file that awa init created", "the key file of the cluster"),

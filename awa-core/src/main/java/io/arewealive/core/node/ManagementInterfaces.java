@@ -78,6 +78,7 @@ final class ManagementInterfaces implements AutoCloseable {
         }
 
         @Override
+        @Deprecated
         public void tell(List<Problem> problems) {
             statusAssembler.setProblems(interfaceName, problems);
         }

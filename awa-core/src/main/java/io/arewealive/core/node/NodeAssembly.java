@@ -355,7 +355,7 @@ final class NodeAssembly {
                 sources,
                 commands,
                 controllers.leaderships(),
-                controllers.heartbeat(),
+                controllers.monitoring(),
                 requests,
                 bus,
                 () -> new LocalState(

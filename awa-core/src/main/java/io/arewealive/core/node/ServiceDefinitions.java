@@ -111,9 +111,9 @@ final class ServiceDefinitions implements DefinitionSource {
 
     private ServiceDefinition instance(ServiceSettings settings) {
         var service = Service.named(settings.name())
-                .of("instance", "local")
-                .on(settings.require("ip"))
-                .every(
+                .withKind("instance", "local")
+                .withHost(settings.require("ip"))
+                .withInterval(
                         settings.find("interval").map(Units::duration).orElse(defaultInterval),
                         settings.find("timeout").map(Units::duration).orElse(DEFAULT_TIMEOUT),
                         settings.find("retries").map(Integer::parseInt).orElse(DEFAULT_RETRIES));

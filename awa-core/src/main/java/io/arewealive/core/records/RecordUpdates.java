@@ -50,7 +50,7 @@ public final class RecordUpdates {
         }
 
         private boolean isOneTransaction() {
-            return writes.size() <= KvWrite.All.MOST;
+            return writes.size() <= KvWrite.All.MAX_WRITES;
         }
 
         /** Returns a change that consists of this one and another. */
@@ -64,7 +64,7 @@ public final class RecordUpdates {
 
         /** Returns the command for as much of this change as one transaction can contain. */
         public Command firstTransaction() {
-            var first = new KvWrite.All(writes.subList(0, Math.min(writes.size(), KvWrite.All.MOST)));
+            var first = new KvWrite.All(writes.subList(0, Math.min(writes.size(), KvWrite.All.MAX_WRITES)));
             return events.isEmpty()
                     ? new Command.Write(first)
                     : new Command.WriteAndPublish(

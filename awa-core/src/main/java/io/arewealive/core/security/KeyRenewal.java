@@ -3,7 +3,7 @@ package io.arewealive.core.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.ask.Answer;
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.core.security.InitException.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class KeyRenewal {
     private static final int ATTEMPTS = 3;
 
     private final ClusterKeys keys;
-    private final Questions questions;
+    private final Requests requests;
     private final Supplier<List<String>> nodes;
 
     /**
@@ -42,11 +42,11 @@ public final class KeyRenewal {
      *
      * @param nodes returns the names of all nodes in the node table
      */
-    public KeyRenewal(ClusterKeys keys, Questions questions, Supplier<List<String>> nodes) {
+    public KeyRenewal(ClusterKeys keys, Requests requests, Supplier<List<String>> nodes) {
         this.keys = keys;
-        this.questions = questions;
+        this.requests = requests;
         this.nodes = nodes;
-        questions.answer(TOPIC, (from, file) -> receive(file));
+        requests.handle(TOPIC, (from, file) -> receive(file));
     }
 
     /** Returns an empty response on success, and otherwise the reason. */
@@ -97,7 +97,7 @@ public final class KeyRenewal {
     private void send(byte[] request, String consequence) throws InterruptedException {
         Map<String, String> problems = new TreeMap<>();
         List<String> remaining = nodes.get();
-        List<String> online = questions.online();
+        List<String> online = requests.online();
         remaining.stream()
                 .filter(node -> !online.contains(node))
                 .forEach(node -> problems.put(node, "it is not online; start it, or delete it"));
@@ -121,7 +121,7 @@ public final class KeyRenewal {
     private List<String> ask(List<String> targets, byte[] request, Map<String, String> problems)
             throws InterruptedException {
         BlockingQueue<Answer> answers = new ArrayBlockingQueue<>(targets.size());
-        questions.ask(TOPIC, targets, request, TIMEOUT, answers::add);
+        requests.send(TOPIC, targets, request, TIMEOUT, answers::add);
         List<String> silent = new ArrayList<>();
         for (int i = 0; i < targets.size(); i++) {
             Answer answer = answers.take(); // there is one for each node, after the timeout at the latest

@@ -64,7 +64,7 @@ class ChecksIT {
             awaiting().until(() -> cluster.node("a").awaitJoined(Duration.ofMillis(100)));
             cluster.with("awa.exec.mode", "none").start("b", 18_461, false, 18_460);
             cluster.awaitConverged("a", "b");
-            awaiting().until(() -> cluster.node("a").questions().online().size() == 2);
+            awaiting().until(() -> cluster.node("a").requests().online().size() == 2);
             String checks = """
                     {"resolver": {"type": "file_contains", "path": "%1$s/resolv.conf", "check": "8.8.8.8",
                                   "action": "echo once >> %1$s/done; echo 8.8.8.8 >> %1$s/resolv.conf"},
@@ -115,13 +115,13 @@ class ChecksIT {
                 .with("awa.exec.mode", "shell")
                 .startAll(18_466, "a", "b", "c")) {
             cluster.node("c").close();
-            awaiting().until(() -> cluster.node("a").questions().online().equals(List.of("a", "b")));
+            awaiting().until(() -> cluster.node("a").requests().online().equals(List.of("a", "b")));
             String checks = """
                     {"mark": {"type": "file_exists", "path": "%1$s/mark-%2$s",
                               "action": "echo $AWA_NODE >> %1$s/done; false", "cooldown": "1s"}}""".formatted(directory, "x");
             Awa a = cluster.node("a");
             CheckRun run = a.checks().begin(checks, CheckTerms.ALL);
-            awaiting().until(() -> a.checks().follow(run.id(), 0, Duration.ZERO).isOver());
+            awaiting().until(() -> a.checks().follow(run.id(), 0, Duration.ZERO).isComplete());
 
             cluster.start("c", 18_468, false, 18_466);
 
@@ -366,7 +366,7 @@ class ChecksIT {
                     lines(run(a, "{\"c\":{\"type\":\"command\",\"command\":\"show\"}}", CheckTerms.ALL)),
                     "a named command comes from the node's settings and is not a shell command");
 
-            a.heartbeat().addKind(new OwnType());
+            a.monitoring().addProbeType(new OwnType());
             assertEquals(
                     List.of("a hosts OK", "a own OK", "b hosts OK", "b own UNSUPPORTED"),
                     lines(run(
@@ -399,7 +399,7 @@ class ChecksIT {
                 .with("awa.checks.gossip-group", "3")
                 .withLongTimeout()
                 .startAll(18_470, names)) {
-            awaiting().until(() -> cluster.node("n0").questions().online().size() == names.length);
+            awaiting().until(() -> cluster.node("n0").requests().online().size() == names.length);
             cluster.cuts.lose(30, 7);
             String checks = """
                     {"mark": {"type": "file_exists", "path": "%1$s/never", "action": "echo $AWA_NODE >> %1$s/done; false"}}""".formatted(directory);
@@ -431,7 +431,7 @@ class ChecksIT {
 
     private static List<CheckResult> run(Awa node, String checks, CheckTerms terms) throws InterruptedException {
         CheckRun run = node.checks().begin(checks, terms);
-        while (!run.isOver()) {
+        while (!run.isComplete()) {
             run = node.checks().follow(run.id(), run.results().size(), Duration.ofSeconds(1));
         }
         return run.results().stream()

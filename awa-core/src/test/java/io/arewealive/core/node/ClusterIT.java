@@ -146,7 +146,7 @@ class ClusterIT {
             var refused = minority.nodes().add(minority.nodes().newCommandId(), "lost", "h", 1, Duration.ofSeconds(5));
 
             assertInstanceOf(Outcome.NoQuorum.class, refused);
-            ClusterStatus status = minority.askStatus(Duration.ofSeconds(1));
+            ClusterStatus status = minority.refreshStatus(Duration.ofSeconds(1));
             assertEquals("unreachable", cluster.seen("c", "a").reason());
             assertEquals(3, status.nodes().size());
             assertTrue(status.problems().stream().anyMatch(p -> p.message().contains("no quorum")), status + "");
@@ -201,7 +201,7 @@ class ClusterIT {
             Duration took;
             do { // a node that was paused itself waits longer before it reports others
                 long begin = System.nanoTime();
-                status = cluster.node("n00").askStatus(timeout);
+                status = cluster.node("n00").refreshStatus(timeout);
                 took = Duration.ofNanos(System.nanoTime() - begin);
             } while (status.nodes().get(0).reason().startsWith("paused"));
 

@@ -33,7 +33,7 @@ class EmbeddedWordingTest {
         with awa config set awa.kv.max-bytes, or         | with settings().set(…) for awa.kv.max-bytes, or
         (awa node delete)                                | (nodes().delete(…))
         with: awa node delete web-1                      | with: nodes().delete(…)
-        (awa member remove),                             | (log().remove(…)),
+        (awa member remove),                             | (log().removeVoter(…)),
         with: awa maintenance off --all                  | with: maintenance().end(…)
         (-Xmx; for awa server in AWA_JAVA_OPTS)          | (-Xmx)
         or with awa kv unset --force awa/schedule/f      | or with keyValue().unset("awa/schedule/f")

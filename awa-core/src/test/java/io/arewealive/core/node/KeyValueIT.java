@@ -156,7 +156,7 @@ class KeyValueIT {
             var again = done(keys(cluster, "c").write(id, write, TIMEOUT));
             assertEquals(first.number(), again.number());
             assertTrue(first.already(), "the write was already applied through this node");
-            assertInstanceOf(Outcome.Done.class, cluster.node("c").nodes().fateOf(id));
+            assertInstanceOf(Outcome.Done.class, cluster.node("c").nodes().outcomeOf(id));
 
             keys(cluster, "c").watch("w/", revision, listener(received));
             awaiting().until(() -> received.equals(List.of("w/1=1", "w/2=2")));

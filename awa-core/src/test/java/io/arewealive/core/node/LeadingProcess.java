@@ -116,7 +116,7 @@ final class LeadingProcess implements AutoCloseable {
             awa.failover().leadership("report").addListener((isLeader, token) -> {
                 if (isLeader) {
                     System.out.println(
-                            LEADS_PREFIX + awa.status().leaderships().get(0).why());
+                            LEADS_PREFIX + awa.status().leaderships().get(0).reasons());
                 }
             });
             while (System.in.read() >= 0) {

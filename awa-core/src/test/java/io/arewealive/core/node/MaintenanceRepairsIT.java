@@ -46,7 +46,7 @@ class MaintenanceRepairsIT {
             assertFalse(Files.exists(file), "the scheduled check has repaired it");
 
             String run = a.checks().begin(checks, CheckTerms.ALL).id();
-            awaiting().until(() -> a.checks().follow(run, 0, TIMEOUT).isOver());
+            awaiting().until(() -> a.checks().follow(run, 0, TIMEOUT).isComplete());
             assertFalse(Files.exists(file), "the single run has repaired it");
 
             end(a, Optional.of(a.id()));

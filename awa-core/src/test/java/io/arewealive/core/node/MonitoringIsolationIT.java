@@ -64,9 +64,9 @@ class MonitoringIsolationIT {
     void faultyProvidersAffectOnlyWhatTheyCannotProbe() {
         try (var cluster = new TestCluster(directory, Transport.TCP).startAll(18_619, "a")) {
             Awa a = cluster.node("a");
-            a.heartbeat().addKind(new FaultyKind());
+            a.monitoring().addProbeType(new FaultyKind());
             store(a, "awa/plan/odd", "{'v':1,'settings':{'probe':'faulty'}}");
-            a.heartbeat().addInstances("rack", new FaultyRack(), Duration.ofSeconds(1));
+            a.monitoring().addMachines("rack", new FaultyRack(), Duration.ofSeconds(1));
 
             awaiting()
                     .until(() -> a.status().sections().of(Section.INSTANCES).stream()
@@ -128,7 +128,8 @@ class MonitoringIsolationIT {
     }
 
     private static void monitor(Awa node, String name, Probe probe) {
-        node.heartbeat().addService(Service.named(name).every(Duration.ofSeconds(1), Duration.ofMinutes(1), 0), probe);
+        node.monitoring()
+                .addService(Service.named(name).withInterval(Duration.ofSeconds(1), Duration.ofMinutes(1), 0), probe);
     }
 
     private static void store(Awa node, String key, String json) {

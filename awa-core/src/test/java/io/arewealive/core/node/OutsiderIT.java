@@ -362,7 +362,7 @@ class OutsiderIT {
                 Outcome.Done.class,
                 node.nodes().add(node.nodes().newCommandId(), row.substring(0, 30), "127.1.0.1", 1, TIMEOUT));
         long before = System.nanoTime();
-        long online = node.askStatus(TIMEOUT).summary().online();
+        long online = node.refreshStatus(TIMEOUT).summary().online();
         assertTrue(System.nanoTime() - before <= TIMEOUT.toNanos(), "the request exceeded its timeout");
         assertEquals(cluster.nodes.size(), online);
     }

@@ -99,7 +99,7 @@ class PackagesIT {
             cluster.node("b").close();
             cluster.nodes.remove("b");
             PackageStatus takenOver = await(a, "a", "c");
-            assertTrue(takenOver.why().get(0).startsWith("b held it: it resigned"), takenOver::toString);
+            assertTrue(takenOver.reasons().get(0).startsWith("b held it: it resigned"), takenOver::toString);
         }
         assertEquals(List.of(), running(), "a clean stop leaves no program running");
     }

@@ -91,7 +91,7 @@ class PlantedErrorsIT {
                                     && problem.remedy().contains("restart this node")));
             long begin = System.nanoTime();
             assertTrue(!(add(cluster.node(leader)) instanceof Outcome.Done));
-            cluster.node(leader).askStatus(Duration.ofSeconds(1));
+            cluster.node(leader).refreshStatus(Duration.ofSeconds(1));
             assertTrue(Duration.ofNanos(System.nanoTime() - begin).compareTo(Duration.ofSeconds(30)) < 0);
             assertEquals(
                     thread.equals("awa-loop-"),

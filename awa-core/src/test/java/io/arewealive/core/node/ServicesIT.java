@@ -101,9 +101,11 @@ class ServicesIT {
         Set<String> unreachableFrom = ConcurrentHashMap.newKeySet();
         try (var cluster = new TestCluster(directory, Transport.TCP)) {
             cluster.startAll(18_500, "a", "b", "c");
-            cluster.nodes.forEach((name, node) -> node.heartbeat()
+            cluster.nodes.forEach((name, node) -> node.monitoring()
                     .addService(
-                            Service.named("far").on("far.test").every(Duration.ofSeconds(1), Duration.ofSeconds(5), 1),
+                            Service.named("far")
+                                    .withHost("far.test")
+                                    .withInterval(Duration.ofSeconds(1), Duration.ofSeconds(5), 1),
                             (now, timeout) -> {
                                 if (unreachableFrom.contains(name)) {
                                     throw new ConnectException("No route to host");
@@ -141,9 +143,9 @@ class ServicesIT {
         try (var cluster = new TestCluster(directory, Transport.TCP)) {
             cluster.startAll(18_395, "a");
             Awa a = cluster.node("a");
-            Registration queue = a.heartbeat()
+            Registration queue = a.monitoring()
                     .addService(
-                            Service.named("a.queue").every(Duration.ofSeconds(1), Duration.ofSeconds(30), 0),
+                            Service.named("a.queue").withInterval(Duration.ofSeconds(1), Duration.ofSeconds(30), 0),
                             (now, timeout) -> waiting.get() < 10
                                     ? Finding.RUNNING
                                     : Finding.of(StateCode.WRONG_ANSWER, waiting + " wait"));

@@ -81,14 +81,15 @@ class WorkersIT {
         List<Long> numbers = Collections.synchronizedList(new ArrayList<>());
         try (var cluster = new TestCluster(directory, Transport.TCP)) {
             Awa a = cluster.startAll(18_405, "a").node("a");
-            a.heartbeat().addWorker("doctor", changes -> {
+            a.monitoring().addChangeHandler("doctor", changes -> {
                 numbers.addAll(changes.stream().map(ServiceChange::number).toList());
                 if (numbers.size() < 3) {
                     throw new IOException("not yet");
                 }
             });
-            assertThrows(IllegalArgumentException.class, () -> a.heartbeat().addWorker("doctor", changes -> {}));
-            assertThrows(IllegalArgumentException.class, () -> a.heartbeat().addWorker("a b", changes -> {}));
+            assertThrows(
+                    IllegalArgumentException.class, () -> a.monitoring().addChangeHandler("doctor", changes -> {}));
+            assertThrows(IllegalArgumentException.class, () -> a.monitoring().addChangeHandler("a b", changes -> {}));
             monitor(a);
 
             change(a, false);
@@ -100,9 +101,9 @@ class WorkersIT {
     }
 
     private void monitor(Awa awa) {
-        awa.heartbeat()
+        awa.monitoring()
                 .addService(
-                        Service.named("queue").every(Duration.ofSeconds(1), Duration.ofSeconds(30), 0),
+                        Service.named("queue").withInterval(Duration.ofSeconds(1), Duration.ofSeconds(30), 0),
                         (now, timeout) ->
                                 isHealthy.get() ? Finding.RUNNING : Finding.of(StateCode.WRONG_ANSWER, "full"));
     }

@@ -53,7 +53,7 @@ class RecordUpdatesTest {
 
     @Test
     void changeLargerThanOneTransactionIsWrittenCompletely() {
-        int size = 2 * KvWrite.All.MOST + 1;
+        int size = 2 * KvWrite.All.MAX_WRITES + 1;
 
         updates.apply(current -> new Change(
                 IntStream.range(0, size)

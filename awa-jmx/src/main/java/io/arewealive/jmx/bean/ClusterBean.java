@@ -65,6 +65,6 @@ final class ClusterBean {
     }
 
     private static Object ask(Awa awa, Arguments arguments) {
-        return ClusterStatusShape.SHAPE.row(new StatusView(awa.askStatus(Timeouts.ASK.read(arguments))));
+        return ClusterStatusShape.SHAPE.row(new StatusView(awa.refreshStatus(Timeouts.ASK.read(arguments))));
     }
 }

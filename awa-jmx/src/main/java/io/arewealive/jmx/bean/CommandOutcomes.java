@@ -18,6 +18,6 @@ final class CommandOutcomes {
                 Impact.READS,
                 OutcomeShape.SHAPE.type(),
                 List.of(CommandIds.required()),
-                arguments -> OutcomeShape.SHAPE.row(table.fateOf(CommandIds.read(arguments))));
+                arguments -> OutcomeShape.SHAPE.row(table.outcomeOf(CommandIds.read(arguments))));
     }
 }

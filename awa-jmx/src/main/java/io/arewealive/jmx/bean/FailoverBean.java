@@ -68,7 +68,7 @@ final class FailoverBean {
                         SimpleType.BOOLEAN,
                         List.of(Parameter.text(DRIVER, "Name of the driver.")),
                         arguments -> {
-                            failover.dismiss(arguments.text(DRIVER));
+                            failover.removeRemoteHook(arguments.text(DRIVER));
                             return true;
                         }))
                 .build();
@@ -86,7 +86,8 @@ final class FailoverBean {
         var wait = LongPollWaiters.read(arguments);
         boolean waits = waiters.tryEnter(wait);
         try {
-            return failover.attend(status, Duration.ofMillis(arguments.number("stop")), waits ? wait : Duration.ZERO);
+            return failover.pollRemoteHook(
+                    status, Duration.ofMillis(arguments.number("stop")), waits ? wait : Duration.ZERO);
         } catch (InterruptedException e) {
             throw LongPollWaiters.interrupted("change", e);
         } finally {

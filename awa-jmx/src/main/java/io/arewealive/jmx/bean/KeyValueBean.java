@@ -48,7 +48,7 @@ final class KeyValueBean {
                 .operation(bean.list(List.of()))
                 .operation(bean.list(List.of(
                         Parameter.text(AFTER, "Returns children after this one; empty to begin with the first."),
-                        Limits.parameter(DEFAULT_CHILDREN, KeyValue.MOST),
+                        Limits.parameter(DEFAULT_CHILDREN, KeyValue.MAX_RESULTS),
                         consistency(),
                         timeout())))
                 .operations(KeyValueWrites.of(cluster))
@@ -86,7 +86,7 @@ final class KeyValueBean {
                         arguments.exactText(DIRECTORY),
                         arguments.has(AFTER) ? arguments.exactText(AFTER) : "",
                         arguments.has(AFTER)
-                                ? Limits.read(arguments, DEFAULT_CHILDREN, KeyValue.MOST)
+                                ? Limits.read(arguments, DEFAULT_CHILDREN, KeyValue.MAX_RESULTS)
                                 : DEFAULT_CHILDREN,
                         consistency(arguments),
                         Timeouts.LOG.read(arguments))));
@@ -112,12 +112,12 @@ final class KeyValueBean {
                 List.of(
                         Parameter.text(PREFIX, "Prefix of the keys; empty for all."),
                         Parameter.number(REVISION, "changes", "Returns changes after this revision; 0 for all."),
-                        Limits.parameter(DEFAULT_CHANGES, KeyValue.MOST),
+                        Limits.parameter(DEFAULT_CHANGES, KeyValue.MAX_RESULTS),
                         LongPollWaiters.parameter("change")),
                 arguments -> KvChangesShape.SHAPE.row(polls.changes(
                         arguments.exactText(PREFIX),
                         Limits.notNegative(arguments, REVISION),
-                        Limits.read(arguments, DEFAULT_CHANGES, KeyValue.MOST),
+                        Limits.read(arguments, DEFAULT_CHANGES, KeyValue.MAX_RESULTS),
                         LongPollWaiters.read(arguments))));
     }
 

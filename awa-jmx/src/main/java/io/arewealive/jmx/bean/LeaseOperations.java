@@ -28,8 +28,8 @@ final class LeaseOperations {
                                         TIME_TO_LIVE,
                                         "milliseconds",
                                         "How long the lease lasts unless it is renewed, "
-                                                + KvWrite.SHORTEST_LEASE.toMillis() + " to "
-                                                + KvWrite.LONGEST_LEASE.toMillis() + "."),
+                                                + KvWrite.MIN_LEASE.toMillis() + " to "
+                                                + KvWrite.MAX_LEASE.toMillis() + "."),
                                 arguments -> new KvWrite.Grant(Duration.ofMillis(arguments.number(TIME_TO_LIVE)))),
                         operations(
                                 cluster,

@@ -35,7 +35,7 @@ final class LogBean {
                         which(),
                         List.of(),
                         (signed, arguments) -> signed.log()
-                                .add(
+                                .addVoter(
                                         CommandIds.readOptional(arguments, log),
                                         node(signed, arguments),
                                         Timeouts.LOG.read(arguments))))
@@ -46,7 +46,7 @@ final class LogBean {
                         which(),
                         List.of(),
                         (signed, arguments) -> signed.log()
-                                .remove(
+                                .removeVoter(
                                         CommandIds.readOptional(arguments, log),
                                         node(signed, arguments),
                                         Timeouts.LOG.read(arguments))))

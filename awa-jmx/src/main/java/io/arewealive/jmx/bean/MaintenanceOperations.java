@@ -38,7 +38,7 @@ public final class MaintenanceOperations {
                         Parameter.number(
                                 SECONDS,
                                 "seconds",
-                                "Duration, 1 to " + Maintenance.LONGEST_TIME.toSeconds() + "; 0 for "
+                                "Duration, 1 to " + Maintenance.MAX_TIME.toSeconds() + "; 0 for "
                                         + Maintenance.DEFAULT_TIME.toSeconds() + "."),
                         Parameter.text(REASON, "Reason, shown in the status; may be empty.")),
                 List.of(),

@@ -49,7 +49,8 @@ final class BackupSchedule implements AutoCloseable {
             do {
                 boolean isJoined = context.awa().localState().phase() == LocalState.Phase.RUNNING;
                 if (isJoined) {
-                    context.tell(backUpIfDue().map(this::problem).stream().toList());
+                    context.reportProblems(
+                            backUpIfDue().map(this::problem).stream().toList());
                 }
                 pause = Collections.min(List.of(interval, isJoined ? MAX_CHECK_INTERVAL : JOIN_POLL));
             } while (!closing.await(pause.toMillis(), TimeUnit.MILLISECONDS));

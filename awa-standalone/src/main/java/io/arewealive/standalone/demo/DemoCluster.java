@@ -162,7 +162,7 @@ public final class DemoCluster implements AutoCloseable {
         while (System.nanoTime() - deadline < 0) {
             requireAlive(viewer, goal);
             try (Server server = servers.of(data(viewer), RESPONSE_TIMEOUT)) {
-                ClusterStatus status = server.askStatus(STATUS_TIMEOUT);
+                ClusterStatus status = server.refreshStatus(STATUS_TIMEOUT);
                 if (condition.test(status)) {
                     return status;
                 }

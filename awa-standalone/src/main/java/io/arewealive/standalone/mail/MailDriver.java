@@ -69,7 +69,7 @@ final class MailDriver implements Driver {
     record Server(Session session, String user, String password, Duration timeout) {}
 
     @Override
-    public boolean onlyTells() {
+    public boolean isNotification() {
         return true;
     }
 
@@ -188,7 +188,7 @@ final class MailDriver implements Driver {
                 takeover.node() + " leads " + takeover.leadership() + " since " + takeover.since() + ", with token "
                         + takeover.token() + ".",
                 "Previous leader: " + takeover.before().orElse("none"),
-                "Reasons: " + String.join("; ", takeover.why()),
+                "Reasons: " + String.join("; ", takeover.reasons()),
                 "",
                 "Run awa leadership show " + takeover.leadership() + " for details.",
                 "");

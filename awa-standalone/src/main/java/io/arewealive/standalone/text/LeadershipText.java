@@ -31,7 +31,7 @@ public final class LeadershipText {
         leadership.since().ifPresent(since -> add(lines, "since", List.of(seconds(since))));
         leadership.token().ifPresent(token -> add(lines, "token", List.of(Long.toString(token))));
         add(lines, "candidates", List.of(String.join(", ", leadership.candidates())));
-        add(lines, "why", leadership.why());
+        add(lines, "why", leadership.reasons());
         add(
                 lines,
                 "events",

@@ -41,7 +41,7 @@ public final class PackageText {
                         found.candidates().isEmpty()
                                 ? wayToCandidates(definition, desired)
                                 : String.join(", ", found.candidates())));
-        add(lines, "why", found.why());
+        add(lines, "why", found.reasons());
         add(lines, "prefers", List.of(String.join(", ", definition.prefer())));
         add(lines, "addresses", found.addresses());
         List<String> wanted = new ArrayList<>();

@@ -106,7 +106,7 @@ record Boxes(List<Box> boxes) implements AutoCloseable {
                 .ignoreExceptions()
                 .until(() -> {
                     try (Server server = box.connect()) {
-                        var status = server.askStatus(Duration.ofSeconds(1));
+                        var status = server.refreshStatus(Duration.ofSeconds(1));
                         boolean hasVoters = status.voters().size() == Math.min(3, boxes.size()) || boxes.size() == 2;
                         return hasVoters
                                 && status.summary().online() == boxes.size()

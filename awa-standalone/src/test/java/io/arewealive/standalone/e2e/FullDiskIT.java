@@ -206,7 +206,7 @@ class FullDiskIT {
 
     private static boolean problem(Box viewer, String subject, String text) {
         try (Server server = viewer.connect()) {
-            return server.askStatus(Duration.ofMillis(200)).problems().stream()
+            return server.refreshStatus(Duration.ofMillis(200)).problems().stream()
                     .anyMatch(problem -> problem.subject().equals(subject)
                             && problem.message().contains(text));
         }

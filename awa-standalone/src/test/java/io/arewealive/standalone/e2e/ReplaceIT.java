@@ -101,7 +101,7 @@ class ReplaceIT {
 
     private static boolean isSynced(Box box) {
         try (Server server = box.connect()) {
-            ClusterStatus status = server.askStatus(Duration.ofSeconds(1));
+            ClusterStatus status = server.refreshStatus(Duration.ofSeconds(1));
             return status.synced() && status.quorum();
         }
     }

@@ -55,7 +55,7 @@ class ReturnIT {
         assertEquals(2, shown.code(), shown::toString);
         assertTrue(shown.out().contains("NOT SYNCED"), shown::toString);
         try (Server server = single.connect()) {
-            assertFalse(server.askStatus(Duration.ofMillis(200)).synced());
+            assertFalse(server.refreshStatus(Duration.ofMillis(200)).synced());
         }
         Box.Result edit = single.awa("node", "delete", "spare");
         assertEquals(106, edit.code(), edit::toString);

@@ -191,7 +191,7 @@ class SuspendedIT {
 
     private static ClusterStatus status(Box viewer) {
         try (Server server = viewer.connect()) {
-            return server.askStatus(Duration.ofMillis(500));
+            return server.refreshStatus(Duration.ofMillis(500));
         }
     }
 

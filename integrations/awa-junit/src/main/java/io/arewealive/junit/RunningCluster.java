@@ -92,7 +92,7 @@ final class RunningCluster {
         evaluateSchedules(); // a job that has just been registered must count from the time before the jump
         clock.advance(time);
         // A ping that was under way during the jump has measured a clock offset that does not exist.
-        running.values().forEach(awa -> awa.askStatus(PING_TIMEOUT));
+        running.values().forEach(awa -> awa.refreshStatus(PING_TIMEOUT));
         Instant now = clock.instant();
         Polling.untilTrue(
                 "the leases of killed nodes to end",

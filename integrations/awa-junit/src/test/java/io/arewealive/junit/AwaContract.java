@@ -375,8 +375,8 @@ abstract class AwaContract {
 
     @Test
     void questionsReachHandlersOfOwnNode() throws InterruptedException {
-        var echo = awa().questions().answer("echo", (from, question) -> (from + question[0]).getBytes(UTF_8));
-        var failing = awa().questions().answer("failing", (from, question) -> {
+        var echo = awa().requests().handle("echo", (from, question) -> (from + question[0]).getBytes(UTF_8));
+        var failing = awa().requests().handle("failing", (from, question) -> {
             throw new IllegalStateException("no answer");
         });
 
@@ -482,7 +482,7 @@ abstract class AwaContract {
 
     private Answer ask(String topic, String node) throws InterruptedException {
         BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
-        awa().questions().ask(topic, List.of(node), new byte[] {7}, LIMIT, answers::add);
+        awa().requests().send(topic, List.of(node), new byte[] {7}, LIMIT, answers::add);
         return next(answers);
     }
 

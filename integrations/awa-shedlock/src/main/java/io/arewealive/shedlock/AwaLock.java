@@ -26,7 +26,7 @@ final class AwaLock extends AbstractSimpleLock {
         Duration full = configuration.getLockAtMostFor();
         Duration elapsed = Duration.between(configuration.getLockAtMostUntil().minus(full), ClockProvider.now());
         Duration atMost = full.minusSeconds(Math.max(0, elapsed.toSeconds()));
-        return atMost.compareTo(KvWrite.SHORTEST_LEASE) < 0 ? KvWrite.SHORTEST_LEASE : atMost;
+        return atMost.compareTo(KvWrite.MIN_LEASE) < 0 ? KvWrite.MIN_LEASE : atMost;
     }
 
     @Override
@@ -37,7 +37,7 @@ final class AwaLock extends AbstractSimpleLock {
     @Override
     protected void doUnlock() {
         Duration remaining = Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil());
-        if (remaining.compareTo(Duration.ZERO) <= 0 || remaining.compareTo(KvWrite.SHORTEST_LEASE) >= 0) {
+        if (remaining.compareTo(Duration.ZERO) <= 0 || remaining.compareTo(KvWrite.MIN_LEASE) >= 0) {
             lock.closeAfter(remaining);
         } else {
             CompletableFuture.delayedExecutor(remaining.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)

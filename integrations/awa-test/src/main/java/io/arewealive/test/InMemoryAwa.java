@@ -44,7 +44,7 @@ import java.util.UUID;
  * }
  * }</pre>
  *
- * <p>It supports leaderships, schedules, locks, the key-value store, the status, listeners and questions. Everything else throws
+ * <p>It supports leaderships, schedules, locks, the key-value store, the status, listeners and requests. Everything else throws
  * {@link UnsupportedOperationException}. The node has a quorum, and wins every election at once, until the test decides otherwise.
  *
  * <p>Listeners and watches are called one at a time, by the thread that caused the change, and must not block. Jobs and leader tasks have
@@ -71,7 +71,7 @@ public final class InMemoryAwa implements Awa {
     private final InMemoryJobs jobs;
     private final InMemoryFailover failover;
     private final KeyValue keyValue;
-    private final Questions questions = new InMemoryQuestions();
+    private final InMemoryRequests requests = new InMemoryRequests();
     private final StatusReport report;
 
     /** Creates a node whose clock stands at 2026-01-01T00:00:00Z. */
@@ -222,8 +222,9 @@ public final class InMemoryAwa implements Awa {
     }
 
     @Override
+    @Deprecated
     public Questions questions() {
-        return questions;
+        return requests;
     }
 
     @Override
@@ -232,6 +233,7 @@ public final class InMemoryAwa implements Awa {
     }
 
     @Override
+    @Deprecated
     public ClusterStatus askStatus(Duration timeout) {
         return status();
     }
@@ -263,8 +265,9 @@ public final class InMemoryAwa implements Awa {
     }
 
     @Override
+    @Deprecated
     public Heartbeat heartbeat() {
-        throw unsupported("heartbeat()");
+        throw unsupported("monitoring()");
     }
 
     @Override

@@ -102,16 +102,19 @@ final class InMemoryFailover implements Failover {
     }
 
     @Override
+    @Deprecated
     public Registration addDriver(String name, String leadership, Driver driver) {
-        throw InMemoryAwa.unsupported("failover().addDriver()");
+        throw InMemoryAwa.unsupported("failover().addHook()");
     }
 
     @Override
+    @Deprecated
     public Attendance attend(DriverStatus status, Duration stop, Duration wait) {
         throw InMemoryAwa.unsupported("failover().attend()");
     }
 
     @Override
+    @Deprecated
     public void dismiss(String driver) {
         throw InMemoryAwa.unsupported("failover().dismiss()");
     }

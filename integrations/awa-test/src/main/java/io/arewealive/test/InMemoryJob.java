@@ -37,7 +37,7 @@ final class InMemoryJob {
     private Optional<ManualClock.Timer> timer = Optional.empty();
     private int registrations;
 
-    record Definition(DueTimes times, boolean makesUp, JobOptions options, JobTask task) {}
+    record Definition(DueTimes times, boolean catchesUp, JobOptions options, JobTask task) {}
 
     private record Run(Instant due, int attempt, long token) implements JobRun {}
 
@@ -120,7 +120,7 @@ final class InMemoryJob {
 
     private Optional<NextRun> next() {
         Instant now = node.clock.instant();
-        NextRun scheduled = NextRun.scheduled(definition.times(), definition.makesUp(), doneUntil, now);
+        NextRun scheduled = NextRun.scheduled(definition.times(), definition.catchesUp(), doneUntil, now);
         return NextRun.choose(Optional.of(scheduled), repetition, requested, isPaused, now)
                 .filter(run -> isRegistered);
     }

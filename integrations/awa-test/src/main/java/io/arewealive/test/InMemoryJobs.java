@@ -31,7 +31,8 @@ final class InMemoryJobs implements Jobs {
     }
 
     Registration register(String name, Schedule schedule, JobOptions options, JobTask task) {
-        var definition = new InMemoryJob.Definition(DueTimes.of(schedule, options), schedule.makesUp(), options, task);
+        var definition =
+                new InMemoryJob.Definition(DueTimes.of(schedule, options), schedule.catchesUp(), options, task);
         return jobs.computeIfAbsent(name, unused -> new InMemoryJob(name, definition, node, threads))
                 .register(definition);
     }

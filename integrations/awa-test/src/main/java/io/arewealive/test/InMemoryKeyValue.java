@@ -147,8 +147,8 @@ final class InMemoryKeyValue implements KeyValue {
     }
 
     private static void requireLimit(int limit) {
-        if (limit < 1 || limit > MOST) {
-            throw new IllegalArgumentException("limit " + limit + " must lie between 1 and " + MOST);
+        if (limit < 1 || limit > MAX_RESULTS) {
+            throw new IllegalArgumentException("limit " + limit + " must lie between 1 and " + MAX_RESULTS);
         }
     }
 

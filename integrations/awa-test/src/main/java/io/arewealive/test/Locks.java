@@ -134,7 +134,7 @@ final class Locks {
         }
 
         private void release(Duration delay) {
-            if (delay.compareTo(KvWrite.SHORTEST_LEASE) < 0) {
+            if (delay.compareTo(KvWrite.MIN_LEASE) < 0) {
                 leases.end(lease);
                 holders.remove(name);
             } else {

@@ -190,7 +190,7 @@ class InMemoryAwaTest {
         List<Executable> operations = List.of(
                 awa::nodes,
                 awa::packages,
-                () -> failover.dismiss("proxy"),
+                () -> failover.removeRemoteHook("proxy"),
                 () -> store.get("awa/lock/cleanup"),
                 () -> store.list("awa"));
         for (Executable operation : operations) {

@@ -98,7 +98,7 @@ public final class KvCodec {
                 case 68 -> new KvWrite.Revoke(in.i64());
                 case 69 -> new KvWrite.RequireLease(in.i64());
                 case 70 -> new KvWrite.RequireRevision(key(in), in.i64());
-                case 71 -> new KvWrite.All(in.list(KvWrite.All.MOST, KvCodec::readOneOfMany));
+                case 71 -> new KvWrite.All(in.list(KvWrite.All.MAX_WRITES, KvCodec::readOneOfMany));
                 default -> throw new WireException("unknown command number " + number);
             };
         } catch (IllegalArgumentException e) {

@@ -1,6 +1,6 @@
 package io.arewealive.core.consensus.step;
 
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.wire.Bytes;
@@ -123,8 +123,8 @@ public final class MessageCodec {
             case 12 -> new Message.ReadIndexRequest(in.i64());
             case 13 -> readReadAt(in);
             case 14 -> readAnswerWithStarts(in);
-            case 15 -> new Message.Request(in.i64(), in.text(MAX_TEXT), in.bytes(Questions.MAX_BYTES));
-            case 16 -> new Message.Reply(in.i64(), in.text(MAX_TEXT), in.bytes(Questions.MAX_BYTES));
+            case 15 -> new Message.Request(in.i64(), in.text(MAX_TEXT), in.bytes(Requests.MAX_BYTES));
+            case 16 -> new Message.Reply(in.i64(), in.text(MAX_TEXT), in.bytes(Requests.MAX_BYTES));
             case 17 -> MonitoringMessage.read(in);
             case 18 -> LeaseMessage.read(in);
             case 19 -> RoutedMessage.read(in);

@@ -25,7 +25,7 @@ public final class LogDriver implements Driver {
     }
 
     @Override
-    public boolean onlyTells() {
+    public boolean isNotification() {
         return true;
     }
 
@@ -37,7 +37,7 @@ public final class LogDriver implements Driver {
                 takeover.leadership(),
                 takeover.token(),
                 takeover.before().orElse("none"),
-                String.join("; ", takeover.why()));
+                String.join("; ", takeover.reasons()));
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class WebhookDriver implements Driver {
     }
 
     @Override
-    public boolean onlyTells() {
+    public boolean isNotification() {
         return true;
     }
 
@@ -64,7 +64,7 @@ public final class WebhookDriver implements Driver {
 
     private void send(Takeover takeover, boolean leads) throws IOException {
         JsonArrayBuilder why = Json.createArrayBuilder();
-        takeover.why().forEach(why::add);
+        takeover.reasons().forEach(why::add);
         JsonObjectBuilder body = Json.createObjectBuilder()
                 .add("text", text(takeover, leads)) // shown by Mattermost and Slack, which reject a body without it
                 .add("leadership", takeover.leadership())

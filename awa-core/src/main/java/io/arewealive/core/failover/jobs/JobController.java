@@ -70,7 +70,7 @@ public final class JobController {
         }
         var task = new JobThreads.Task(work, options);
         runs.put(name, task);
-        rulesThread.execute(() -> rules.enter(name, times, schedule.makesUp(), options, clusterTime.get()));
+        rulesThread.execute(() -> rules.enter(name, times, schedule.catchesUp(), options, clusterTime.get()));
         return () -> unregister(name, task, options);
     }
 

@@ -27,7 +27,7 @@ public final class JobRecords {
     static final RecordType<StoredJob> JOBS = RecordType.in(
             "job/",
             (job, fields) -> fields.put("schedule", job.definition().schedule())
-                    .putIfSet("skipsMissed", !job.definition().makesUp())
+                    .putIfSet("skipsMissed", !job.definition().catchesUp())
                     .put("timeLimit", job.definition().timeLimitMillis())
                     .put("since", job.since().map(Instant::toString))
                     .put("nodes", job.nodes().stream().map(NodeId::toString).toList())

@@ -105,7 +105,7 @@ final class HeldLock implements ClusterLock {
     /** If the write fails, the lease ends by itself. */
     private void release(Duration delay) {
         KvWrite write =
-                delay.compareTo(KvWrite.SHORTEST_LEASE) < 0 ? new KvWrite.Revoke(lease.number()) : replaceLease(delay);
+                delay.compareTo(KvWrite.MIN_LEASE) < 0 ? new KvWrite.Revoke(lease.number()) : replaceLease(delay);
         context.store().submit(new Command.Write(write), WRITE_TIMEOUT, outcome -> {});
     }
 

@@ -282,6 +282,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     }
 
     @Override
+    @Deprecated
     public Registration addDriver(String name, String leadership, Driver driver) {
         Objects.requireNonNull(driver, "driver");
         begin(name);
@@ -289,12 +290,14 @@ public final class LeadershipController implements Failover, AutoCloseable {
     }
 
     @Override
+    @Deprecated
     public Attendance attend(DriverStatus status, Duration stop, Duration wait) throws InterruptedException {
         begin(status.name());
         return drivers.attend(status, stop, wait);
     }
 
     @Override
+    @Deprecated
     public void dismiss(String driver) {
         drivers.dismiss(driver);
     }

@@ -44,10 +44,10 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
         }
         return desiredState(name).run()
                         && isAllowed(name)
-                        && canGoOn(name)
-                        && !isToRest(name)
-                        && isItsTime(name)
-                        && isItsPlace(name)
+                        && canStartOrContinue(name)
+                        && !isKeptAwayByMaintenance(name)
+                        && havePredecessorsStarted(name)
+                        && isPlacedHere(name)
                 ? Optional.of(options(priority(name, packages.self())))
                 : Optional.empty();
     }
@@ -70,7 +70,7 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
      * Returns whether this node can start the package, or already runs it. A running package continues while its control script cannot be
      * read, for example because it is being edited.
      */
-    private boolean canGoOn(String name) {
+    private boolean canStartOrContinue(String name) {
         return canRun.test(name) || isHere(name);
     }
 
@@ -83,13 +83,13 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
      * Returns whether maintenance of this node keeps the package away. In maintenance mode a node starts no packages and hands over the
      * running ones, except those that no other node can run.
      */
-    private boolean isToRest(String name) {
+    private boolean isKeptAwayByMaintenance(String name) {
         return packages.isNode(packages.self(), PackagesSnapshot::isInMaintenance)
                 && (!isHere(name) || packages.hasSuccessor(name));
     }
 
     /** Returns whether all packages run that must run before this one. */
-    private boolean isItsTime(String name) {
+    private boolean havePredecessorsStarted(String name) {
         return relations.predecessors(name).stream().allMatch(this::runs);
     }
 
@@ -100,13 +100,13 @@ record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predi
                 .isPresent();
     }
 
-    private boolean isItsPlace(String name) {
+    private boolean isPlacedHere(String name) {
         List<String> group = group(name);
         String chooses = group.get(0);
         if (!chooses.equals(name)) {
             return isHere(chooses) && isFree(name);
         }
-        return group.stream().allMatch(each -> isAllowed(each) && canGoOn(each) && isFree(each));
+        return group.stream().allMatch(each -> isAllowed(each) && canStartOrContinue(each) && isFree(each));
     }
 
     /** Returns the packages that should run together with this one, including itself. */

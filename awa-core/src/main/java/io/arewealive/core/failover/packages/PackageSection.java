@@ -97,7 +97,7 @@ public final class PackageSection {
                 since,
                 status.candidates(),
                 status.addresses(),
-                status.why(),
+                status.reasons(),
                 problem);
     }
 
@@ -140,7 +140,7 @@ public final class PackageSection {
                 definition.map(PackageDefinition::addresses).orElse(List.of()).stream()
                         .map(ServiceAddress::toString)
                         .toList(),
-                leadership.map(LeadershipStatus::why).orElse(List.of()),
+                leadership.map(LeadershipStatus::reasons).orElse(List.of()),
                 leadership
                         .flatMap(LeadershipStatus::problem)
                         .filter(unused -> current.isEmpty())

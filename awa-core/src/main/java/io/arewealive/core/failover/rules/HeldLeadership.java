@@ -92,7 +92,7 @@ final class HeldLeadership {
 
     /** Returns the duration of the lease in the store. */
     Duration lease(LeaseTiming timing) {
-        return frozen ? KvWrite.LONGEST_LEASE : timing.lease().plusNanos(stopNanos);
+        return frozen ? KvWrite.MAX_LEASE : timing.lease().plusNanos(stopNanos);
     }
 
     /**

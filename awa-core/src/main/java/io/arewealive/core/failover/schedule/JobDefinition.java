@@ -7,6 +7,6 @@ import java.util.OptionalLong;
  * What any node needs to know to tell whether a job is on time.
  *
  * @param schedule the text of its {@link DueTimes}
- * @param makesUp whether missed due times are made up
+ * @param catchesUp whether missed due times are made up
  */
-public record JobDefinition(String schedule, boolean makesUp, OptionalLong timeLimitMillis) {}
+public record JobDefinition(String schedule, boolean catchesUp, OptionalLong timeLimitMillis) {}

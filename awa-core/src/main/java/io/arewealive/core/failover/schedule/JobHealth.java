@@ -89,7 +89,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, Instant now) {
         Optional<NextRun> scheduled = entry.times()
                 .map(times -> NextRun.scheduled(
                         times,
-                        definition().makesUp() || !canRun(),
+                        definition().catchesUp() || !canRun(),
                         snapshot.withSkipped(times, entry.doneUntil(times, now)),
                         now));
         return entry.next(scheduled, snapshot.skippedUntil(), now).map(NextRun::at);
@@ -124,7 +124,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, Instant now) {
     Optional<Instant> skippedDue() {
         return entry.times()
                 .filter(times ->
-                        definition().makesUp() && entry.doneUntil(times, now).isBefore(snapshot.skippedUntil()))
+                        definition().catchesUp() && entry.doneUntil(times, now).isBefore(snapshot.skippedUntil()))
                 .filter(times -> times.after(snapshot.skippedUntil()).isAfter(now.plus(MAX_OVERRUN)))
                 .map(times -> times.after(entry.doneUntil(times, now)))
                 .filter(this::isSkipped)

@@ -73,13 +73,14 @@ public final class ScheduleRules {
     /**
      * Registers a job on this node.
      *
-     * @param makesUp whether a missed due time is made up for later
+     * @param catchesUp whether a missed due time is made up for later
      * @param now the wall-clock time. If the cluster does not know the job, earlier due times do not count as missed
      */
-    public void enter(String name, DueTimes due, boolean makesUp, JobOptions options, Instant now) {
+    public void enter(String name, DueTimes due, boolean catchesUp, JobOptions options, Instant now) {
         OptionalLong limit =
                 options.timeLimit().stream().mapToLong(Duration::toMillis).findAny();
-        var definition = new ScheduledJob.Definition(due, options, new JobDefinition(due.text(), makesUp, limit), now);
+        var definition =
+                new ScheduledJob.Definition(due, options, new JobDefinition(due.text(), catchesUp, limit), now);
         ScheduledJob job = jobs.computeIfAbsent(name, unused -> new ScheduledJob(name, definition));
         job.definition = definition;
         job.isRegistered = !isClosing;
@@ -320,14 +321,14 @@ public final class ScheduleRules {
 
     private Optional<NextRun> next(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, Instant wall) {
         DueTimes times = job.definition.times();
-        boolean makesUp = job.definition.stored().makesUp();
+        boolean catchesUp = job.definition.stored().catchesUp();
         // A due time whose run lost its lease before it began is still due.
         Instant done = entry.run()
                 .filter(run ->
                         isClaimedOnly(job, run, snapshot) && run.attempt().number() == 1)
                 .map(run -> run.due().minusMillis(1))
                 .orElseGet(() -> entry.doneUntil(times, job.since()));
-        NextRun scheduled = NextRun.scheduled(times, makesUp, snapshot.withSkipped(times, done), wall);
+        NextRun scheduled = NextRun.scheduled(times, catchesUp, snapshot.withSkipped(times, done), wall);
         return entry.next(Optional.of(scheduled), snapshot.skippedUntil(), wall);
     }
 

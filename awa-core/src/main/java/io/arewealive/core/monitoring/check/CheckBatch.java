@@ -59,7 +59,7 @@ record CheckBatch(
                     fields.texts("rest")));
 
     CheckBatch {
-        if (!id.matches("[A-Za-z0-9-]{0," + CheckSeal.MOST_ID + "}")) {
+        if (!id.matches("[A-Za-z0-9-]{0," + CheckSeal.MAX_ID + "}")) {
             throw new IllegalArgumentException("invalid run id");
         }
         author = Printable.of(author);

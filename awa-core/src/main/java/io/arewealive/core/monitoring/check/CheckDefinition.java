@@ -93,13 +93,14 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
      * @throws IllegalArgumentException if the text is not a JSON object of objects, or a limit is exceeded
      */
     public static List<CheckDefinition> read(String text) {
-        if (text.length() > Checks.MOST_CHARACTERS) {
+        if (text.length() > Checks.MAX_CHARACTERS) {
             throw new IllegalArgumentException(
-                    "the checks have " + text.length() + " characters, but the maximum is " + Checks.MOST_CHARACTERS);
+                    "the checks have " + text.length() + " characters, but the maximum is " + Checks.MAX_CHARACTERS);
         }
         JsonObject all = object(text);
-        if (all.isEmpty() || all.size() > Checks.MOST) {
-            throw new IllegalArgumentException("there must be 1 to " + Checks.MOST + " checks, not " + all.size());
+        if (all.isEmpty() || all.size() > Checks.MAX_CHECKS) {
+            throw new IllegalArgumentException(
+                    "there must be 1 to " + Checks.MAX_CHECKS + " checks, not " + all.size());
         }
         Map<String, CheckDefinition> definitions = new TreeMap<>();
         all.forEach((name, value) -> definitions.put(name, read(name, value)));

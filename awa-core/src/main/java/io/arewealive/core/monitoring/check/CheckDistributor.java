@@ -1,7 +1,7 @@
 package io.arewealive.core.monitoring.check;
 
 import io.arewealive.ask.Answer;
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.core.base.values.Backoff;
 import io.arewealive.core.consensus.step.RequestRefusal;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * @param maxDirect the maximum number of nodes that are contacted directly
  * @param clock schedules retries
  */
-record CheckDistributor(Questions requests, int maxDirect, ScheduledExecutorService clock) {
+record CheckDistributor(Requests requests, int maxDirect, ScheduledExecutorService clock) {
 
     static final String TOPIC = "awa.check";
 
@@ -47,7 +47,7 @@ record CheckDistributor(Questions requests, int maxDirect, ScheduledExecutorServ
     /** Sends a request again to a node that has confirmed it, to get the results. */
     void askOnce(CheckBatch batch, String node, Consumer<Answer> onResponse) {
         byte[] bytes = batch.forwardedTo(List.of()).write();
-        requests.ask(TOPIC, List.of(node), bytes, INITIAL_RETRY_DELAY, answer -> {
+        requests.send(TOPIC, List.of(node), bytes, INITIAL_RETRY_DELAY, answer -> {
             if (!isLost(answer)) {
                 onResponse.accept(answer);
             }
@@ -92,7 +92,7 @@ record CheckDistributor(Questions requests, int maxDirect, ScheduledExecutorServ
                 share = new GossipShare(share.head(), List.of());
             }
             byte[] bytes = batch.forwardedTo(share.rest()).write();
-            requests.ask(TOPIC, List.of(share.head()), bytes, MAX_RETRY_DELAY, answer -> {
+            requests.send(TOPIC, List.of(share.head()), bytes, MAX_RETRY_DELAY, answer -> {
                 if (!isLost(answer)) {
                     answered = true;
                     onAnswer.accept(share.head(), answer);

@@ -1,7 +1,7 @@
 package io.arewealive.core.monitoring.check;
 
 import io.arewealive.ask.Answer;
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.check.CheckResult;
 import io.arewealive.check.CheckResult.CheckState;
 import io.arewealive.core.base.thread.AsyncLogger;
@@ -41,7 +41,7 @@ final class CheckReceiver {
     private static final Duration PARTIAL_RESULT_INTERVAL = Duration.ofSeconds(1);
 
     private final String node;
-    private final Questions questions;
+    private final Requests requests;
     private final CheckDistributor distributor;
     private final CheckRunner runner;
     private final ActionLedger ledger;
@@ -55,7 +55,7 @@ final class CheckReceiver {
 
     CheckReceiver(
             String node,
-            Questions questions,
+            Requests requests,
             CheckDistributor distributor,
             CheckRunner runner,
             ActionLedger ledger,
@@ -63,7 +63,7 @@ final class CheckReceiver {
             ScheduledExecutorService clock,
             Supplier<Instant> wall) {
         this.node = node;
-        this.questions = questions;
+        this.requests = requests;
         this.distributor = distributor;
         this.runner = runner;
         this.ledger = ledger;
@@ -162,7 +162,7 @@ final class CheckReceiver {
                     .map(CompletableFuture::join)
                     .toList();
             if (found.size() > reported) {
-                questions.ask(
+                requests.send(
                         PARTS,
                         List.of(batch.origin()),
                         new CheckResults(batch.id(), node, Optional.of(found)).write(),
@@ -183,7 +183,7 @@ final class CheckReceiver {
 
     /** Sends the results until the origin has received them or the run has expired. */
     private void send(CheckBatch batch, byte[] results) {
-        questions.ask(RESULTS, List.of(batch.origin()), results, SEND_TIMEOUT, answer -> {
+        requests.send(RESULTS, List.of(batch.origin()), results, SEND_TIMEOUT, answer -> {
             if (answer instanceof Answer.Missing && wall.get().isBefore(batch.expires())) {
                 schedule(RETRY_DELAY, () -> send(batch, results));
             }

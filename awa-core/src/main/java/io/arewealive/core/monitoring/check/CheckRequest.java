@@ -61,13 +61,13 @@ final class CheckRequest {
     /** Creates the request that is sent to nodes. */
     static CheckBatch batch(String checks, CheckTerms terms, String author, String origin, String newId, Instant now) {
         return new CheckBatch(
-                terms.seal().map(CheckSeal::id).orElse(newId),
+                terms.signature().map(CheckSeal::id).orElse(newId),
                 origin,
                 author,
-                terms.seal().map(CheckSeal::expires).orElse(now.plus(terms.validity())),
+                terms.signature().map(CheckSeal::expires).orElse(now.plus(terms.validity())),
                 terms.repairs(),
                 checks,
-                terms.seal().map(CheckSeal::signature),
+                terms.signature().map(CheckSeal::signature),
                 terms.nodes(),
                 List.of());
     }
@@ -90,7 +90,7 @@ final class CheckRequest {
         if (!away.isEmpty()) {
             store();
         }
-        long end = context.nanos().getAsLong() + terms.patience().toNanos();
+        long end = context.nanos().getAsLong() + terms.timeout().toNanos();
         distributor.distribute(
                 batch,
                 online,
@@ -102,7 +102,7 @@ final class CheckRequest {
             }
         });
         pollResults();
-        later(terms.patience(), () -> run.waiting().forEach(node -> missed(node, "it did not respond in time")));
+        later(terms.timeout(), () -> run.waiting().forEach(node -> missed(node, "it did not respond in time")));
     }
 
     /** Asks nodes that have begun for their results, because a node that was restarted meanwhile does not report by itself. */

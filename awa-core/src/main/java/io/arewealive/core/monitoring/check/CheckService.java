@@ -1,6 +1,6 @@
 package io.arewealive.core.monitoring.check;
 
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.check.CheckResult;
 import io.arewealive.check.CheckRun;
 import io.arewealive.check.CheckTerms;
@@ -69,7 +69,7 @@ public final class CheckService implements AutoCloseable {
             Rules rules,
             ProbeTypes kinds,
             ProbeContext probeContext,
-            Questions questions,
+            Requests requests,
             ControllerContext context)
             throws IOException {
         this.threads = threads;
@@ -82,7 +82,7 @@ public final class CheckService implements AutoCloseable {
         clock.allowCoreThreadTimeOut(true);
         clock.setRemoveOnCancelPolicy(true);
         clock.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        this.distributor = new CheckDistributor(questions, rules.group(), clock);
+        this.distributor = new CheckDistributor(requests, rules.group(), clock);
         ActionLedger ledger = new ActionLedger(rules.ledger()).read();
         this.runner = new CheckRunner(
                 threads.node(),
@@ -94,10 +94,10 @@ public final class CheckService implements AutoCloseable {
                 context.wall(),
                 () -> isInMaintenance(context.snapshot().get().status()));
         this.receiver = new CheckReceiver(
-                threads.node(), questions, distributor, runner, ledger, executor, clock, context.wall());
-        questions.answer(CheckDistributor.TOPIC, receiver::receive);
-        questions.answer(CheckReceiver.PARTS, (from, bytes) -> receive(bytes, CheckRunState::addPartialResults));
-        questions.answer(CheckReceiver.RESULTS, (from, bytes) -> receive(bytes, CheckRunState::addResults));
+                threads.node(), requests, distributor, runner, ledger, executor, clock, context.wall());
+        requests.handle(CheckDistributor.TOPIC, receiver::receive);
+        requests.handle(CheckReceiver.PARTS, (from, bytes) -> receive(bytes, CheckRunState::addPartialResults));
+        requests.handle(CheckReceiver.RESULTS, (from, bytes) -> receive(bytes, CheckRunState::addResults));
     }
 
     private static boolean isInMaintenance(ClusterStatus status) {

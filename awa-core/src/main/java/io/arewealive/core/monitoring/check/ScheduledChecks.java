@@ -159,10 +159,10 @@ public final class ScheduledChecks implements DefinitionSource {
         ServiceInfo about = scheduled.info(host);
         Duration whole = check.timeout().multipliedBy(TIMEOUT_FACTOR);
         var service = Service.named(check.name())
-                .of(about.kind(), about.mode())
-                .as(about.role(), about.cluster())
-                .on(about.host())
-                .every(scheduled.interval(), whole.compareTo(MAX_TIMEOUT) < 0 ? whole : MAX_TIMEOUT, RETRIES);
+                .withKind(about.kind(), about.mode())
+                .withRole(about.role(), about.cluster())
+                .withHost(about.host())
+                .withInterval(scheduled.interval(), whole.compareTo(MAX_TIMEOUT) < 0 ? whole : MAX_TIMEOUT, RETRIES);
         return new ServiceDefinition(
                 Level.CHECKS,
                 new LocalCheck(check.name(), node).name(),
@@ -188,7 +188,7 @@ public final class ScheduledChecks implements DefinitionSource {
     }
 
     private static Finding finding(CheckResult result) {
-        if (result.isWell()) {
+        if (result.isHealthy()) {
             return Finding.RUNNING;
         }
         String why = result.reason().orElse("it failed")

@@ -1,6 +1,6 @@
 package io.arewealive.core.monitoring.command;
 
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.command.Outcome;
 import io.arewealive.config.Setting;
 import io.arewealive.config.Settings;
@@ -55,7 +55,7 @@ public final class CommandDispatcher {
      * @param status the status of the cluster
      * @param isJoined whether the node is in the cluster
      * @param records the replicated records
-     * @param questions sends requests to other nodes
+     * @param requests sends requests to other nodes
      * @param checks validates checks
      * @param clock returns the time of the cluster
      * @param keys renews the keys of the cluster
@@ -64,7 +64,7 @@ public final class CommandDispatcher {
             Supplier<ClusterStatus> status,
             BooleanSupplier isJoined,
             ReplicatedRecords records,
-            Questions questions,
+            Requests requests,
             CheckService checks,
             Supplier<Instant> clock,
             KeyOperations keys) {}
@@ -214,7 +214,7 @@ public final class CommandDispatcher {
         answer.add("command", request.command())
                 .add("level", level.word())
                 .add("host", HostReport.local())
-                .add("hosts", HostReport.all(context.questions()))
+                .add("hosts", HostReport.all(context.requests()))
                 .add(
                         "instances_status",
                         HeartbeatJson.JSON

@@ -3,7 +3,7 @@ package io.arewealive.core.monitoring.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.ask.Answer;
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.StringReader;
@@ -27,14 +27,14 @@ public final class HostReport {
     private HostReport() {}
 
     /** Responds to requests for the report of this host. */
-    public static void answer(Questions questions) {
-        questions.answer(TOPIC, (from, question) -> local().toString().getBytes(UTF_8));
+    public static void answer(Requests requests) {
+        requests.handle(TOPIC, (from, question) -> local().toString().getBytes(UTF_8));
     }
 
     /** Returns the reports of all hosts with online nodes, by node name. A host that does not respond in time has a problem instead. */
-    static JsonObject all(Questions questions) throws InterruptedException {
+    static JsonObject all(Requests requests) throws InterruptedException {
         JsonObjectBuilder all = HeartbeatJson.JSON.createObjectBuilder();
-        questions.ask(TOPIC, new byte[0], TIMEOUT).stream()
+        requests.send(TOPIC, new byte[0], TIMEOUT).stream()
                 .sorted(Comparator.comparing(Answer::node))
                 .forEach(answer -> all.add(answer.node(), read(answer)));
         return all.build();

@@ -23,7 +23,7 @@ public final class ProbeTypes {
         return all;
     }
 
-    /** See {@link io.arewealive.heartbeat.Heartbeat#addKind}. */
+    /** See {@link io.arewealive.heartbeat.Monitoring#addProbeType}. */
     public Registration add(ProbeProvider provider) {
         added.put(provider.kind(), provider);
         return () -> added.remove(provider.kind(), provider);

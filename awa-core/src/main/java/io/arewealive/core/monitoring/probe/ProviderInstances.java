@@ -72,9 +72,9 @@ final class ProviderInstances implements Probe, DefinitionSource {
         List<Instance> reported = provider.list().stream()
                 .sorted(Comparator.comparing(Instance::name))
                 .toList();
-        if (reported.size() > InstanceProvider.MOST) {
+        if (reported.size() > InstanceProvider.MAX_INSTANCES) {
             throw new IllegalStateException(
-                    "it has " + reported.size() + " instances, but the maximum is " + InstanceProvider.MOST);
+                    "it has " + reported.size() + " instances, but the maximum is " + InstanceProvider.MAX_INSTANCES);
         }
         if (!context.records().snapshot().find(RECORDS, name).equals(Optional.of(reported))) {
             var write = new KvWrite.Set(RECORDS.key(name), RECORDS.write(reported), 0);
@@ -108,9 +108,9 @@ final class ProviderInstances implements Probe, DefinitionSource {
         return new ServiceDefinition(
                 Level.INSTANCES,
                 Service.named(its)
-                        .of("instance", name)
-                        .on(instance.ip().orElse(""))
-                        .every(interval, TIMEOUT, RETRIES),
+                        .withKind("instance", name)
+                        .withHost(instance.ip().orElse(""))
+                        .withInterval(interval, TIMEOUT, RETRIES),
                 new InstanceProbe((now, timeout) -> new Finding(state(its), Optional.empty()), reach(instance)),
                 actions,
                 ServiceDefinition.DEFAULT_ACTION_TIMEOUT);

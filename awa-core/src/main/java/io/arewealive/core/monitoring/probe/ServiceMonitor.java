@@ -105,7 +105,7 @@ public final class ServiceMonitor implements AutoCloseable {
         thread.start();
     }
 
-    /** See {@link io.arewealive.heartbeat.Heartbeat#addService}. */
+    /** See {@link io.arewealive.heartbeat.Monitoring#addService}. */
     public Registration add(Service service, Probe probe) {
         var definition = new ServiceDefinition(service, probe);
         String key = definition.key();
@@ -126,11 +126,12 @@ public final class ServiceMonitor implements AutoCloseable {
         };
     }
 
-    /** See {@link io.arewealive.heartbeat.Heartbeat#addInstances}. */
+    /** See {@link io.arewealive.heartbeat.Monitoring#addMachines}. */
     public Registration add(String name, InstanceProvider provider, Duration interval) {
         var provided = new ProviderInstances(name, provider, interval, context);
-        Registration asked =
-                add(Service.named(name).of("instances", "provider").every(interval, PROVIDER_TIMEOUT, 0), provided);
+        Registration asked = add(
+                Service.named(name).withKind("instances", "provider").withInterval(interval, PROVIDER_TIMEOUT, 0),
+                provided);
         sources.put(name, provided);
         return () -> {
             sources.remove(name, provided);

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  * Sends requests of this node to other nodes and handles requests that it receives. The number of pending requests is limited; further
  * requests are refused with that reason. Thread-safe.
  */
+@SuppressWarnings("deprecation") // it also serves callers of the former names
 public final class NodeRequests implements Questions, AutoCloseable {
 
     private static final int MAX_PENDING = 10_000;
@@ -71,6 +72,7 @@ public final class NodeRequests implements Questions, AutoCloseable {
     }
 
     @Override
+    @Deprecated
     public Handling answer(String topic, QuestionHandler handler) {
         requireTopic(topic);
         handlers.put(topic, handler);
@@ -93,6 +95,7 @@ public final class NodeRequests implements Questions, AutoCloseable {
     }
 
     @Override
+    @Deprecated
     public void ask(
             String topic, Collection<String> nodes, byte[] question, Duration timeout, Consumer<Answer> listener) {
         requireTopic(topic);

@@ -67,7 +67,7 @@ final class JobCluster {
         }
 
         void register(Schedule schedule, JobOptions options) {
-            rules.enter(JOB, DueTimes.of(schedule, options), schedule.makesUp(), options, now());
+            rules.enter(JOB, DueTimes.of(schedule, options), schedule.catchesUp(), options, now());
         }
 
         void succeed() {

@@ -31,8 +31,8 @@ class MissedRunsTest {
 
     @ParameterizedTest
     @CsvSource({"true, 0, 1, RUNNING", "false, 0, 0, WAITING", "true, 1, 1, RUNNING", "true, 2, 0, LOST"})
-    void firstRunIsMadeUpUnlessALostNodeMayHaveBegunIt(boolean makesUp, int recoveryHour, int runs, JobState state) {
-        Schedule schedule = makesUp ? NIGHTLY : NIGHTLY.skippingMissed();
+    void firstRunIsMadeUpUnlessALostNodeMayHaveBegunIt(boolean catchesUp, int recoveryHour, int runs, JobState state) {
+        Schedule schedule = catchesUp ? NIGHTLY : NIGHTLY.skippingMissed();
         a.register(schedule, DEFAULT);
         cluster.runAt(1);
         assertEquals(Optional.of(Instant.ofEpochSecond(7_200)), cluster.job().next());

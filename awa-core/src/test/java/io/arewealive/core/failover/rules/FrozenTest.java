@@ -41,7 +41,7 @@ class FrozenTest {
     void holderLeadsWithoutQuorumUntilItsLeaseIsRevoked() {
         Decision.Claim claim =
                 decisions(Decision.Claim.class, Duration.ZERO, true).get(0);
-        assertEquals(KvWrite.LONGEST_LEASE, claim.lease());
+        assertEquals(KvWrite.MAX_LEASE, claim.lease());
         leaderships.written(claim.number(), new Outcome.Done(new CommandId(new UUID(9, 9)), 1, 7, false, 1), 0);
         held = Optional.of(new HeldLease(claim.holder(), 7, 1));
         assertEquals(1, decisions(Decision.Lead.class, Duration.ZERO, true).size());

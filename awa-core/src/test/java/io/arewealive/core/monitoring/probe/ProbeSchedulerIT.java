@@ -170,6 +170,6 @@ class ProbeSchedulerIT {
 
     private static MonitoredService monitored(String name, Probe probe) {
         return new MonitoredService(new ServiceDefinition(
-                Service.named(name).every(Duration.ofSeconds(1), Duration.ofMillis(100), 1), probe));
+                Service.named(name).withInterval(Duration.ofSeconds(1), Duration.ofMillis(100), 1), probe));
     }
 }

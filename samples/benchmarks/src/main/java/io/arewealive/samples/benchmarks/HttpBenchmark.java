@@ -73,7 +73,7 @@ final class HttpBenchmark {
         List<Double> millis = new ArrayList<>();
         long end = System.nanoTime() + PHASE.toNanos();
         while (System.nanoTime() - end < 0) {
-            observer.askStatus(Duration.ofSeconds(1)).nodes().stream()
+            observer.refreshStatus(Duration.ofSeconds(1)).nodes().stream()
                     .filter(node -> node.name().equals(target))
                     .forEach(node -> node.latencyMillis().ifPresent(millis::add));
             Thread.sleep(100);

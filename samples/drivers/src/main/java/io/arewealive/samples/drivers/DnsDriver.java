@@ -85,7 +85,7 @@ public final class DnsDriver implements Driver {
 
     /** Returns true: the API would not be more reachable from another node, so this node remains the leader and retries. */
     @Override
-    public boolean onlyTells() {
+    public boolean isNotification() {
         return true;
     }
 

@@ -106,7 +106,7 @@ class CustomDriversIT {
         JMXConnectorServer connector = JMXConnectorServerFactory.newJMXConnectorServer(
                 new JMXServiceURL("rmi", "127.0.0.1", 0), null, ManagementFactory.getPlatformMBeanServer());
         try (Awa awa = node("flags").start()) {
-            awa.failover().addDriver("inside", "master", new FlagFile(embeddedFlag));
+            awa.failover().addHook("inside", "master", new FlagFile(embeddedFlag));
             connector.start();
             var server = new RemoteServer(connector.getAddress().toString(), "operator", "");
             try (var driver = RemoteDriver.open(() -> server, "beside", "master", new FlagFile(externalFlag))) {

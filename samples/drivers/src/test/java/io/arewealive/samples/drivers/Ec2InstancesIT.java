@@ -71,7 +71,7 @@ class Ec2InstancesIT {
                         .start()) {
             cloud.states.put("i-830dcde4", "stopped");
             var ec2 = new Ec2Instances(cloud.uri(), "us-east-1", "AKID", "secret");
-            awa.heartbeat().addInstances("ec2", withReachability(ec2, reachable), Duration.ofSeconds(1));
+            awa.monitoring().addMachines("ec2", withReachability(ec2, reachable), Duration.ofSeconds(1));
             InstanceStatus stopped = awaitState(awa, StateCode.STOPPED);
             assertEquals("10.0.0.102", stopped.ip());
 

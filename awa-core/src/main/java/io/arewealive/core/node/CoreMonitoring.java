@@ -13,7 +13,8 @@ import io.arewealive.part.Registration;
 import java.time.Duration;
 
 /** Implements the registration of services, probes and workers of the public API. Contains no logic. */
-record CoreHeartbeat(ServiceMonitor services, Workers workers, ProbeTypes probeTypes) implements Heartbeat {
+@SuppressWarnings("deprecation") // it also serves callers of the former names
+record CoreMonitoring(ServiceMonitor services, Workers workers, ProbeTypes probeTypes) implements Heartbeat {
 
     @Override
     public Registration addService(Service service, Probe probe) {
@@ -21,16 +22,19 @@ record CoreHeartbeat(ServiceMonitor services, Workers workers, ProbeTypes probeT
     }
 
     @Override
+    @Deprecated
     public Registration addKind(ProbeProvider provider) {
         return probeTypes.add(provider);
     }
 
     @Override
+    @Deprecated
     public Registration addInstances(String name, InstanceProvider provider, Duration interval) {
         return services.add(name, provider, interval);
     }
 
     @Override
+    @Deprecated
     public Registration addWorker(String name, Worker worker) {
         return workers.add(name, worker);
     }

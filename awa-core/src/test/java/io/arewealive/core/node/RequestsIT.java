@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.ask.Answer;
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests of one node to others, over real connections. */
-class QuestionsIT {
+class RequestsIT {
 
     private static final Duration LONG = Duration.ofSeconds(60);
 
@@ -32,30 +32,30 @@ class QuestionsIT {
     @Test
     void queriesEachNodeOnceAndReportsEachResultOnce() throws Exception {
         try (var cluster = new TestCluster(directory, Transport.TCP).startAll(18_410, "a", "b", "c")) {
-            Questions questions = cluster.node("a").questions();
-            awaiting().until(() -> Set.copyOf(questions.online()).equals(Set.of("a", "b", "c")));
-            cluster.nodes.forEach((name, awa) -> awa.questions()
-                    .answer(
+            Requests requests = cluster.node("a").requests();
+            awaiting().until(() -> Set.copyOf(requests.online()).equals(Set.of("a", "b", "c")));
+            cluster.nodes.forEach((name, awa) -> awa.requests()
+                    .handle(
                             "echo",
                             (from, request) ->
                                     (name + " to " + from + ": " + new String(request, UTF_8)).getBytes(UTF_8)));
 
-            List<Answer> echoes = questions.ask("echo", "hello".getBytes(UTF_8), LONG);
+            List<Answer> echoes = requests.send("echo", "hello".getBytes(UTF_8), LONG);
 
             assertEquals(
                     Set.of("a to a: hello", "b to a: hello", "c to a: hello"),
-                    echoes.stream().map(QuestionsIT::text).collect(Collectors.toSet()));
+                    echoes.stream().map(RequestsIT::text).collect(Collectors.toSet()));
 
             var release = new CountDownLatch(1);
-            cluster.node("b").questions().answer("odd", (from, request) -> {
+            cluster.node("b").requests().handle("odd", (from, request) -> {
                 release.await();
                 return new byte[0];
             });
-            cluster.node("c").questions().answer("odd", (from, request) -> {
+            cluster.node("c").requests().handle("odd", (from, request) -> {
                 throw new IllegalStateException("not today");
             });
             Map<String, Answer> results = new TreeMap<>();
-            for (Answer each : ask(questions, List.of("a", "b", "c", "nobody"), Duration.ofSeconds(2))) {
+            for (Answer each : ask(requests, List.of("a", "b", "c", "nobody"), Duration.ofSeconds(2))) {
                 assertEquals(null, results.put(each.node(), each));
             }
             release.countDown();
@@ -68,9 +68,9 @@ class QuestionsIT {
         }
     }
 
-    private static List<Answer> ask(Questions questions, List<String> nodes, Duration timeout) {
+    private static List<Answer> ask(Requests requests, List<String> nodes, Duration timeout) {
         List<Answer> answers = new CopyOnWriteArrayList<>();
-        questions.ask("odd", nodes, new byte[0], timeout, answers::add);
+        requests.send("odd", nodes, new byte[0], timeout, answers::add);
         awaiting().until(() -> answers.size() == nodes.size());
         return answers;
     }

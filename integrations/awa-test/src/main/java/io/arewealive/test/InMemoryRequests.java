@@ -11,13 +11,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Passes the requests of an in-memory node to its own handlers, on the calling thread. Thread-safe. */
-final class InMemoryQuestions implements Questions {
+@SuppressWarnings("deprecation") // it also serves callers of the former names
+final class InMemoryRequests implements Questions {
 
     private static final int MAX_TOPIC_LENGTH = 64;
 
     private final Map<String, QuestionHandler> handlers = new ConcurrentHashMap<>();
 
     @Override
+    @Deprecated
     public Handling answer(String topic, QuestionHandler handler) {
         requireTopic(topic);
         handlers.put(topic, handler);
@@ -25,6 +27,7 @@ final class InMemoryQuestions implements Questions {
     }
 
     @Override
+    @Deprecated
     public void ask(
             String topic, Collection<String> nodes, byte[] question, Duration timeout, Consumer<Answer> listener) {
         requireTopic(topic);

@@ -1,0 +1,10 @@
+package io.arewealive.part;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Target;
+
+/** Marks a type or package that is public only because other modules of AWA use it. Applications should not use it. */
+@Documented
+@Target({ElementType.TYPE, ElementType.PACKAGE})
+public @interface Internal {}
