@@ -365,7 +365,6 @@
             <!-- On the class path: awa-core uses packages that their modules do not export. -->
             <legacyMode>true</legacyMode>
             <sourceFileExcludes>module-info.java</sourceFileExcludes>
-            <excludePackageNames>io.arewealive.internal:io.arewealive.show:io.arewealive.text:io.arewealive.history:io.arewealive.jmx.*:io.arewealive.snmp.*:io.arewealive.http.*</excludePackageNames>
             <quiet>true</quiet>
             <detectOfflineLinks>false</detectOfflineLinks>
           </configuration>

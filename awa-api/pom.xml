@@ -22,6 +22,15 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <legacyMode>false</legacyMode>
+          <sourceFileExcludes combine.self="override"/>
+          <!-- The packages that are marked @Internal. -->
+          <excludePackageNames>*.internal:*.show:*.text:*.history</excludePackageNames>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
