@@ -25,8 +25,8 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <legacyMode>false</legacyMode>
-          <sourceFileExcludes combine.self="override"/>
-          <!-- The packages that are marked @Internal. -->
+          <!-- What is marked @Internal. -->
+          <sourceFileExcludes>**/DriverRun.java,**/StatusDocument.java</sourceFileExcludes>
           <excludePackageNames>*.internal:*.show:*.text:*.history</excludePackageNames>
         </configuration>
       </plugin>

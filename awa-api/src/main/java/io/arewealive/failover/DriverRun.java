@@ -23,8 +23,6 @@ import java.util.function.Supplier;
  *
  * <p>For code that already knows whether the node is the leader. A control thread makes one call at a time, each on a thread of its own,
  * because a driver may ignore its interruption. Thread-safe.
- *
- * @hidden
  */
 @Internal
 public final class DriverRun implements AutoCloseable {

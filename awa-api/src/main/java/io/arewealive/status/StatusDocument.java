@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The document that {@code awa status --json} and {@code /status.json} write, in the form of {@link Documents}. Members never change their
  * meaning within a {@code schema}; new ones may be added.
- *
- * @hidden
  */
 @Internal
 @SuppressWarnings("exports") // users do not need JSpecify on the module path
