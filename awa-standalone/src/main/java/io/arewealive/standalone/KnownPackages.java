@@ -113,7 +113,8 @@ final class KnownPackages {
                                 + Words.of(now.state())
                                 + now.node().map(at -> " on " + at).orElse("")
                                 + now.problem().map(why -> " (" + why + ")").orElse("")
-                                + "; it moves there as soon as possible. For the reason run awa package explain " + name
+                                + "; it moves there as soon as possible. For a failed start see awa events, otherwise awa package explain "
+                                + name
                                 + "; to cancel the move run awa package unbind " + name);
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());

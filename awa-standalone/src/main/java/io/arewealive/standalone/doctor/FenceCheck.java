@@ -60,7 +60,9 @@ final class FenceCheck {
         Optional<FenceAgent> agent = file.find(node);
         if (agent.isEmpty()) {
             return Finding.warn(
-                    SUBJECT, node + " has no fence agent", "add it to " + file.file() + ", unless it runs no packages");
+                    SUBJECT,
+                    node + " has no fence agent",
+                    "add or correct its line in " + file.file() + ", unless it runs no packages");
         }
         Optional<NodeStatus> row = context.status().stream()
                 .flatMap(status -> status.nodes().stream())

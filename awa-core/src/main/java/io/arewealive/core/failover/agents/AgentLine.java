@@ -30,8 +30,9 @@ record AgentLine(String agent, Map<String, String> parameters) {
         Matcher next = PARAMETER.matcher(rest);
         for (int at = 0; at < rest.length(); at = next.end()) {
             if (!next.region(at, rest.length()).lookingAt()) {
-                throw new IllegalArgumentException("the text after " + last
-                        + " is no parameter; write NAME=VALUE, with quotes around a value that has spaces");
+                throw new IllegalArgumentException(
+                        "the text after " + last
+                                + " is no parameter; write NAME=VALUE, with quotes around a value that has spaces, and comments in their own lines");
             }
             last = next.group(1);
             String value = Stream.of(next.group(2), next.group(3), next.group(4))

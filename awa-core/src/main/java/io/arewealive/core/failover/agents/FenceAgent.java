@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class FenceAgent {
     private static final String LIMIT = "fence_timeout";
     private static final String ACTION = "action";
     private static final long STATUS_OFF = 2;
+    private static final Pattern IGNORED = Pattern.compile("Ignoring unknown option '([\\w-]+).*");
 
     private final String node;
     private final AgentLine line;
@@ -66,6 +69,10 @@ public final class FenceAgent {
      */
     public Optional<String> check(NodeExec exec, BooleanSupplier isOnline) throws InterruptedException {
         Execution status = call(exec, "status");
+        Matcher ignored = IGNORED.matcher(status.err());
+        if (ignored.find()) {
+            return Optional.of(line.agent() + " has no parameter " + ignored.group(1));
+        }
         if (status.exitCode().orElse(0) != STATUS_OFF) {
             return failure(status);
         }
@@ -93,7 +100,9 @@ public final class FenceAgent {
             return Optional.empty();
         }
         // After a wrong parameter, the last line of the usual agents only refers to their help.
-        String output = (execution.out() + "\n" + execution.err()).replaceAll("(?m)^.*Please use '-h'.*$", "");
+        String output = (execution.out() + "\n"
+                        + IGNORED.matcher(execution.err()).replaceAll("unknown parameter $1"))
+                .replaceAll("(?m)^.*Please use '-h'.*$", "");
         return Optional.of(line.agent() + " " + ExitDescriptions.outcome(execution)
                 + ExitDescriptions.lastLine(line.withoutSecrets(output)));
     }

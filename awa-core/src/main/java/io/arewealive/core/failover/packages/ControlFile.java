@@ -4,6 +4,7 @@ import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.Resources;
 import io.arewealive.core.process.ShellText;
+import io.arewealive.core.settings.UsualForms;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -98,6 +99,15 @@ public record ControlFile(
         Set<String> repeated = new TreeSet<>();
         Map<String, String> all = parse(file, withBackslashes(text), repeated);
         List<Resource> resources = resources(file, all, repeated, notices);
+        if (UsualForms.parseFlag(all.getOrDefault(FENCE, "").toLowerCase(Locale.ROOT))
+                .isPresent()) {
+            String mistake = file + " contains fence=" + all.get(FENCE)
+                    + ", but fence= is a shell command, and this one fences nothing; remove the line, which fence agents do not need";
+            if (!resources.isEmpty()) {
+                throw new IOException(mistake);
+            }
+            notices.add(mistake);
+        }
         for (String word : REQUIRED) {
             if (resources.isEmpty() && all.getOrDefault(word, "").isEmpty()) {
                 throw new IOException(file + " does not contain " + word + "=; add it with the shell command"

@@ -28,6 +28,7 @@ public final class PackageProblems {
                     Optional<Problem> worst = twice(view)
                             .or(() -> rest(each, records, status))
                             .or(() -> blocked(view))
+                            .or(() -> awaited(view))
                             .or(() -> problem(each));
                     return Stream.concat(
                             Stream.of(bound(each, records), worst, overruled(view))
@@ -143,6 +144,27 @@ public final class PackageProblems {
                                             : ""),
                             remedy);
                 });
+    }
+
+    /** The state is the last report until the lease ends, which takes minutes with the times that agents advise. */
+    private static Optional<Problem> awaited(PackageView view) {
+        return view.presences()
+                .filter(each -> view.status().quorum()
+                        && each.state() == Presence.State.STARTED
+                        && view.hasLease(each)
+                        && view.isLost(each.node()))
+                .findFirst()
+                .map(each -> new Problem(
+                        Severity.WARNING,
+                        "package " + view.name(),
+                        "its state is unknown, because its node is lost: " + view.nameOf(each),
+                        "wait: another node takes over after awa.lease and "
+                                + each.run()
+                                        .guard()
+                                        .leaseExtension(view.definition())
+                                        .plus(each.run().guard().resetTime())
+                                        .toSeconds()
+                                + " s"));
     }
 
     private static String force(PackageView view) {

@@ -168,7 +168,8 @@ final class PackageRun {
     }
 
     private String stopDetails(StopSupervisor supervisor) {
-        return control.describeStop(supervisor.output(token.number()));
+        return control.describeStop(supervisor.output(token.number()))
+                + (definition.watchdog() ? "; the watchdog resets this host" : "");
     }
 
     /** Returns when the package was stopped. The stop supervisor may have done that long before this process asked for it. */

@@ -44,6 +44,13 @@ record PresenceEvents(PackageView view, Presence presence) {
                 EventType.PACKAGE, Severity.WARNING, view.name(), view.status().viewer() + what, details);
     }
 
+    ClusterEventDraft reset() {
+        return event(
+                Severity.INFO,
+                state(),
+                " has been stopped on " + node() + " by now, or the watchdog has reset that host");
+    }
+
     ClusterEventDraft resolved() {
         String what = switch (presence.state()) {
             case STOPPED -> " is stopped on ";

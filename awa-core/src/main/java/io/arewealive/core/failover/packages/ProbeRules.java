@@ -121,6 +121,9 @@ final class ProbeRules {
             return;
         }
         if (result.kind() == CallResult.Kind.UNFIT) {
+            if (!result.problem().equals(inability)) {
+                step.decide(new PackageDecision.Warn(result.message()));
+            }
             stopped(requestedRound);
             finding = Finding.UNFIT;
             inability = result.problem();

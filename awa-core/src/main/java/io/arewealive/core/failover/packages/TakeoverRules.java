@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.failover.packages.PackageStep.Proposal;
 import io.arewealive.core.failover.packages.Presence.State;
 import io.arewealive.core.failover.rules.LeaderRecord;
@@ -170,7 +171,7 @@ final class TakeoverRules {
         HostGuard guard = presence.run().guard();
         if (guard.byWatchdog() || (!presence.outlastsNode() && !hasFence(step, presence))) {
             return step.isHolder() && hasWaited(step, presence.node(), delay.plus(guard.resetTime()))
-                    ? write(step, presence.in(State.PRESUMED))
+                    ? Optional.of(presume(step, presence.in(State.PRESUMED)))
                     : Optional.empty();
         }
         if (canFence(step, presence)) {
@@ -197,6 +198,12 @@ final class TakeoverRules {
                         presence,
                         GRACE,
                         "its node was replaced, and a fence would hit the new node of that name");
+    }
+
+    private static Proposal presume(PackageStep step, Presence next) {
+        List<ClusterEventDraft> events =
+                next.run().guard().byWatchdog() ? List.of(new PresenceEvents(step.view(), next).reset()) : List.of();
+        return new Proposal(new Change(List.of(), events).and(step.writes().presence(next)));
     }
 
     /** An agent does not wait for the stop on a lost host, unless its report is likely to spare the host. */

@@ -46,6 +46,15 @@ class FenceFileIT {
     }
 
     @Test
+    void checkNamesAParameterThatTheAgentIgnores() throws Exception {
+        String failure = agent(SavedAs.PLAIN, "echo \"Parse error: Ignoring unknown option 'plgu=3'\" >&2", "plgu=3")
+                .check(programs.exec(), () -> true)
+                .orElseThrow();
+
+        assertTrue(failure.endsWith("has no parameter plgu"), failure);
+    }
+
+    @Test
     void endsTheAgentAfterItsOwnLimit() throws Exception {
         String failure = agent(SavedAs.PLAIN, "sleep 600", "fence_timeout=1")
                 .fence(programs.exec())

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.status.Problem;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +107,27 @@ class HostGuardTest {
         cluster.run(30);
 
         assertTrue(cluster.alerts.toString().contains("began to fence n1"), cluster.alerts::toString);
+    }
+
+    @Test
+    void statusAndEventsExplainTheWaitForTheWatchdog() {
+        begin(SimCluster.Fence.WATCHDOG, 20);
+
+        holder.powerOff();
+        cluster.run(10);
+        assertEquals(
+                List.of("wait: another node takes over after awa.lease and 26 s"),
+                PackageProblems.of(
+                                List.of(cluster.shown()),
+                                cluster.records(),
+                                cluster.view().status())
+                        .stream()
+                        .map(Problem::remedy)
+                        .toList());
+        cluster.run(25);
+
+        assertMoved();
+        assertTrue(cluster.trace.toString().contains("the watchdog has reset that host"));
     }
 
     @Test

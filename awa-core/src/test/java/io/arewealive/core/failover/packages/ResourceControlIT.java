@@ -199,6 +199,7 @@ class ResourceControlIT {
             resource_1 =                                  | names no agent
             resource_1 = systemd:a~Resource_1 = systemd:b | resource_1= more than once
             resource1 = systemd:a~resource_2 = systemd:b  | contains resource1=; number the lines
+            resource_1 = systemd:a~fence = True           | this one fences nothing
             resource_1 = systemd:a~stop = true            | keep either the resources or the commands
             """)
     void refusesInvalidLines(String lines, String cause) {
