@@ -2,6 +2,7 @@ package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
@@ -12,6 +13,7 @@ import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.kv.KvValue;
 import io.arewealive.status.Section;
+import io.arewealive.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +70,32 @@ class PackageCyclesIT {
     void leavesNothingBehindAfterManyCycles() throws Exception {
         assertTrue(Files.writeString(directory.resolve("db"), SCRIPT).toFile().setExecutable(true));
         repeat(CYCLES, 18_441);
+    }
+
+    @Test
+    void stopByTheSupervisorIsNoFailureOfThePackage() throws Exception {
+        Path mark = directory.resolve("mark");
+        Files.writeString(directory.resolve("db.properties"), FILE.replace("MARK", mark.toString()));
+        try (var cluster = new TestCluster(directory, Transport.TCP)
+                .with("awa.packages", directory.toString())
+                .with("awa.lease", "1s")) {
+            Awa a = cluster.startAll(18_442, "a").node("a");
+            write(a, PackageRecords.DEFINITIONS.key("db"), PackageRecords.DEFINITIONS.write(PackageDefinition.DEFAULT));
+            setRunning(a, true, PackageState.RUNNING);
+            List<String> states = new CopyOnWriteArrayList<>();
+            a.addListener(event -> states.add(event.details().getOrDefault("state", "")));
+            long supervisor =
+                    Long.parseLong(Files.readString(cluster.directoryOf("a").resolve("run/packages/pid")));
+
+            assertTrue(Processes.signal(supervisor, "STOP"));
+            awaiting()
+                    .during(Duration.ofSeconds(2))
+                    .until(() -> true); // its permission expires, but the lease does not
+            assertTrue(Processes.signal(supervisor, "CONT"));
+
+            awaiting().until(() -> states.contains("failed") || states.contains("starting"));
+            assertFalse(states.contains("failed"), states::toString);
+        }
     }
 
     private void repeat(int cycles, int port) throws Exception {

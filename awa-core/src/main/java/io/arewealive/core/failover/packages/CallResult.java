@@ -21,6 +21,8 @@ record CallResult(Kind kind, String message) {
         INCONCLUSIVE,
         /** A probe has found the package stopped, but this host cannot run it. */
         UNFIT,
+        /** The stop supervisor has ended the run, because its permission came too late. That is no failure of the package. */
+        SUPERSEDED,
         FAILED
     }
 

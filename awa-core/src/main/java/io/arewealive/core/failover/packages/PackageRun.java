@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages;
 import io.arewealive.exec.Execution;
 import io.arewealive.exec.Execution.ExecutionOutcome;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -91,12 +92,10 @@ final class PackageRun {
         addresses = Optional.of(prepared);
         Optional<String> refusal = prepared.assign(start.isFormerSilent());
         if (refusal.isPresent()) {
-            return CallResult.failed(refusal.get());
+            return failed(refusal.get());
         }
         Execution started = control.call(context.exec(), "start", token, definition.start(), true);
-        return started.isDone()
-                ? CallResult.OK
-                : CallResult.failed("its start command " + control.describe("start", started));
+        return started.isDone() ? CallResult.OK : failed("its start command " + control.describe("start", started));
     }
 
     /** Returns for how long certainly no other node can run the package; zero if this node may no longer hold it. */
@@ -113,7 +112,7 @@ final class PackageRun {
         Execution status = control.call(context.exec(), "status", token, definition.status(), false);
         Optional<String> problem = addresses.flatMap(HeldAddresses::problem);
         if (problem.isPresent()) {
-            return CallResult.failed(problem.get());
+            return failed(problem.get());
         }
         if (status.isDone()) {
             return addresses
@@ -128,7 +127,12 @@ final class PackageRun {
         }
         return status.exitCode().orElse(-1) == ControlScript.DEGRADED
                 ? CallResult.impaired(control.describeDegraded(status))
-                : CallResult.failed("its status command " + control.describe("status", status));
+                : failed("its status command " + control.describe("status", status));
+    }
+
+    private CallResult failed(String message) {
+        return new CallResult(
+                Files.exists(token.closed()) ? CallResult.Kind.SUPERSEDED : CallResult.Kind.FAILED, message);
     }
 
     /** Announces that {@link #stop} is the next call. */

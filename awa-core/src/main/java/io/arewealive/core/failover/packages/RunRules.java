@@ -199,6 +199,8 @@ final class RunRules {
             stopReturned(step, result);
         } else if (phase == Phase.RUNNING && step.view().isInMaintenance()) {
             callAfter(step, Duration.ZERO); // the operator may have stopped it since the check began
+        } else if (result.kind() == CallResult.Kind.SUPERSEDED) {
+            stop(step, Optional.empty());
         } else if (result.kind() == CallResult.Kind.FAILED) {
             // When the lease ends, the stop supervisor stops the package. That is no failure of the package.
             stop(step, lease(step).filter(lease -> !lease.left().isZero()).flatMap(any -> result.problem()));
