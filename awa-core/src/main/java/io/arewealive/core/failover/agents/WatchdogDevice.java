@@ -34,7 +34,7 @@ public record WatchdogDevice(Path path, Duration timeout) {
     public void prepare(NodeExec exec) throws IOException, InterruptedException {
         if (!Files.isWritable(path)) {
             throw new IOException(
-                    "it is missing, or the server may not write to it; load its driver or softdog, and run awa doctor");
+                    "it is missing, or the server may not write to it; load its driver or softdog, and run the server as root");
         }
         int type = (Integer) Files.getAttribute(path, "unix:mode") & TYPE_MASK;
         if (type == NAMED_PIPE) {

@@ -95,7 +95,7 @@ final class FenceDevices implements AutoCloseable {
                             "fence of " + target,
                             "its packages would be blocked, because it cannot be fenced from " + threads.node() + ": "
                                     + why,
-                            "correct " + file.file() + " or the device, and test it there with: awa doctor")));
+                            "correct " + file.file() + " or the device; the check is repeated within ten minutes")));
         }
         problems = found;
         alerts.update(found);
