@@ -84,7 +84,7 @@ public interface Awa extends Cluster, AutoCloseable {
 
     /** Service monitoring. */
     default Monitoring monitoring() {
-        return heartbeat();
+        return heartbeat().asMonitoring();
     }
 
     /** @deprecated Use {@link #monitoring}. */
@@ -93,7 +93,7 @@ public interface Awa extends Cluster, AutoCloseable {
 
     /** Direct requests between nodes. */
     default Requests requests() {
-        return questions();
+        return questions().asRequests();
     }
 
     /** @deprecated Use {@link #requests}. */

@@ -1,6 +1,5 @@
 package io.arewealive.ask;
 
-import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -8,22 +7,11 @@ import java.util.function.Consumer;
 
 /** @deprecated Use {@link Requests}. */
 @Deprecated
-public interface Questions extends Requests {
+public interface Questions {
     /** See {@link Requests#MAX_BYTES}. */
     int MAX_BYTES = Requests.MAX_BYTES;
 
-    @Override
-    default Registration handle(String topic, RequestHandler handler) {
-        return answer(topic, handler::handle)::close;
-    }
-
-    @Override
-    default void send(
-            String topic, Collection<String> nodes, byte[] request, Duration timeout, Consumer<Answer> listener) {
-        ask(topic, nodes, request, timeout, listener);
-    }
-
-    @Override
+    /** See {@link Requests#online}. */
     List<String> online();
 
     /** @deprecated Use {@link Requests#handle}. */
@@ -37,7 +25,12 @@ public interface Questions extends Requests {
     /** @deprecated Use {@link Requests#send(String, byte[], Duration)}. */
     @Deprecated
     default List<Answer> ask(String topic, byte[] question, Duration timeout) throws InterruptedException {
-        return send(topic, question, timeout);
+        return asRequests().send(topic, question, timeout);
+    }
+
+    /** Returns a view with the current names. */
+    default Requests asRequests() {
+        return new RequestsAdapter(this);
     }
 
     /** A registered handler; {@link #close} removes it. Idempotent. */

@@ -3,6 +3,8 @@ package io.arewealive.core.network.requests;
 import io.arewealive.ask.Answer;
 import io.arewealive.ask.QuestionHandler;
 import io.arewealive.ask.Questions;
+import io.arewealive.ask.RequestHandler;
+import io.arewealive.ask.Requests;
 import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
@@ -10,6 +12,7 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.RequestRefusal;
 import io.arewealive.node.NodeId;
+import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -33,7 +36,7 @@ import java.util.function.Supplier;
  * requests are refused with that reason. Thread-safe.
  */
 @SuppressWarnings("deprecation") // it also serves callers of the former names
-public final class NodeRequests implements Questions, AutoCloseable {
+public final class NodeRequests implements Requests, Questions, AutoCloseable {
 
     private static final int MAX_PENDING = 10_000;
     private static final int MAX_QUEUED = 256;
@@ -99,9 +102,9 @@ public final class NodeRequests implements Questions, AutoCloseable {
     public void ask(
             String topic, Collection<String> nodes, byte[] question, Duration timeout, Consumer<Answer> listener) {
         requireTopic(topic);
-        if (question.length > MAX_BYTES) {
+        if (question.length > Requests.MAX_BYTES) {
             throw new IllegalArgumentException(
-                    "a question of " + question.length + " bytes is larger than " + MAX_BYTES);
+                    "a question of " + question.length + " bytes is larger than " + Requests.MAX_BYTES);
         }
         if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
             throw new IllegalArgumentException("timeout " + timeout.toMillis() + "ms must lie between 1ms and 10m");
@@ -201,8 +204,8 @@ public final class NodeRequests implements Questions, AutoCloseable {
         }
         try {
             byte[] answer = handler.answer(nameOf(from), question.body().array().clone());
-            return answer.length > MAX_BYTES
-                    ? refusal(question, "the answer has " + answer.length + " bytes, more than " + MAX_BYTES)
+            return answer.length > Requests.MAX_BYTES
+                    ? refusal(question, "the answer has " + answer.length + " bytes, more than " + Requests.MAX_BYTES)
                     : new Message.Reply(question.number(), "", Bytes.owning(answer.clone()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -239,5 +242,16 @@ public final class NodeRequests implements Questions, AutoCloseable {
         executor.shutdownNow();
         timer.shutdownNow();
         List.copyOf(pending.keySet()).forEach(this::reportMissing);
+    }
+
+    @Override
+    public Registration handle(String topic, RequestHandler handler) {
+        return answer(topic, handler::handle)::close;
+    }
+
+    @Override
+    public void send(
+            String topic, Collection<String> nodes, byte[] request, Duration timeout, Consumer<Answer> listener) {
+        ask(topic, nodes, request, timeout, listener);
     }
 }
