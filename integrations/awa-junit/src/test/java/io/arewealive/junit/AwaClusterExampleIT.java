@@ -22,8 +22,8 @@ class AwaClusterExampleIT {
     final AwaCluster cluster = AwaCluster.of(3)
             .startingAt(Instant.parse("2030-05-01T12:00:00Z"))
             .onStart((name, awa) -> {
-                awa.failover().leadership("import");
-                awa.failover().schedule("report", Schedule.cron("0 2 * * *", ZoneOffset.UTC), reports::add);
+                awa.leadership("import");
+                awa.schedule("report", Schedule.cron("0 2 * * *", ZoneOffset.UTC), reports::add);
             });
 
     @Test

@@ -18,7 +18,7 @@ class InMemoryAwaExampleTest {
         try (var awa = new InMemoryAwa(Instant.parse("2030-05-01T12:00:00Z"))) {
             List<String> reports = new ArrayList<>();
             Schedule nightly = Schedule.cron("0 2 * * *", ZoneOffset.UTC);
-            awa.failover().schedule("report", nightly, due -> reports.add(due.toString()));
+            awa.schedule("report", nightly, due -> reports.add(due.toString()));
 
             awa.advanceClock(Duration.ofDays(2));
 
