@@ -19,11 +19,11 @@ record CallResult(Kind kind, String message) {
         IMPAIRED,
         /** The status command of a probe has said neither that the package runs nor that it is stopped. */
         INCONCLUSIVE,
+        FAILED,
         /** A probe has found the package stopped, but this host cannot run it. */
         UNFIT,
         /** The stop supervisor has ended the run, because its permission came too late. That is no failure of the package. */
-        SUPERSEDED,
-        FAILED
+        SUPERSEDED
     }
 
     CallResult {

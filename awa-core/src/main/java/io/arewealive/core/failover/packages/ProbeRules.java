@@ -20,12 +20,12 @@ final class ProbeRules {
         /** Its status command fails while a package that it needs does not run here. Then it does not run here either. */
         WITHOUT_BASE,
         STOPPED,
-        /** The package is stopped, but this host cannot run it. */
-        UNFIT,
         /** The package is not stopped: it runs, or its state is unknown. */
         NOT_STOPPED,
         /** It is still not stopped after the time that a stop may take. */
-        STOP_FAILED
+        STOP_FAILED,
+        /** The package is stopped, but this host cannot run it. */
+        UNFIT
     }
 
     private Finding finding = Finding.NONE;
