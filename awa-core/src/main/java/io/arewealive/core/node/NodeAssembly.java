@@ -302,7 +302,8 @@ final class NodeAssembly {
                 requests.received(from, message);
             }
         });
-        var resources = new Controllers.Resources(exec, events, requests, statusAssembler::status, data.path());
+        var resources =
+                new Controllers.Resources(exec, events, requests.asRequests(), statusAssembler::status, data.path());
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
         statusAssembler.setLocalProblems(controllers::problems);
         statusAssembler.setSources(
@@ -343,14 +344,14 @@ final class NodeAssembly {
                         statusAssembler::status,
                         () -> snapshots.latest().joined(),
                         records,
-                        requests,
+                        requests.asRequests(),
                         controllers.checks(),
                         context::clusterTime,
                         new CoreKeyOperations(
                                 config.identity().cluster(),
                                 keyRenewal(requests, snapshots),
                                 controllers.leaderships())));
-        HostReport.answer(requests);
+        HostReport.answer(requests.asRequests());
         var awa = new CoreAwa(
                 sources,
                 commands,
@@ -420,7 +421,7 @@ final class NodeAssembly {
                 .map(NodeStatus::name)
                 .toList();
         return keys.filter(unused -> !config.start().discovery().keysInDatabase())
-                .map(present -> new KeyRenewal(present, requests, nodes));
+                .map(present -> new KeyRenewal(present, requests.asRequests(), nodes));
     }
 
     private DiscoveryCaller openDiscovery(DiscoveryTable table, DataDirectory data) {

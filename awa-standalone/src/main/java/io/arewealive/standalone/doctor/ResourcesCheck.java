@@ -49,7 +49,7 @@ final class ResourcesCheck {
         if (needsRights) {
             found.add(
                     context.pid().isPresent()
-                            ? rights(Path.of("/proc"), context.pid().getAsLong())
+                            ? rights(context.pid().getAsLong())
                             : Finding.warn(
                                     SUBJECT,
                                     "the rights of the server are unknown",
@@ -85,9 +85,8 @@ final class ResourcesCheck {
         }
     }
 
-    /** @param proc where the kernel describes the processes */
-    static Finding rights(Path proc, long pid) {
-        Path server = proc.resolve(Long.toString(pid));
+    private static Finding rights(long pid) {
+        Path server = Path.of("/proc", Long.toString(pid));
         try {
             boolean isService =
                     SERVICE.matcher(Files.readString(server.resolve("cgroup"))).find();
@@ -99,7 +98,7 @@ final class ResourcesCheck {
             }
             if (isService
                     && !Files.readSymbolicLink(server.resolve("ns/mnt"))
-                            .equals(Files.readSymbolicLink(proc.resolve("1/ns/mnt")))) {
+                            .equals(Files.readSymbolicLink(Path.of("/proc/1/ns/mnt")))) {
                 return Finding.fail(SUBJECT, "what the server mounts is not visible to the host", DROP_IN);
             }
             return Finding.ok(

@@ -36,19 +36,20 @@ public record FenceFile(Path file, Map<String, FenceAgent> agents, List<String> 
             byte[] bytes = SmallFile.read(file, MAX_BYTES)
                     .orElseThrow(() -> new IOException("it is longer than " + MAX_BYTES + " bytes"));
             return FileOwnerCheck.refusal(file)
-                    .map(why -> new FenceFile(file, Map.of(), List.of(why)))
+                    .map(why -> unusable(file, why))
                     .orElseGet(() ->
                             parse(file, SmallFile.lenientText(bytes).lines().toList()));
         } catch (NoSuchFileException e) {
-            return new FenceFile(file, Map.of(), List.of(file + " does not exist; create it"));
+            return unusable(file, file + " does not exist; create it");
         } catch (AccessDeniedException e) {
-            return new FenceFile(
-                    file,
-                    Map.of(),
-                    List.of(file + " may not be read by user " + Ownership.processUser() + "; change its owner"));
+            return unusable(file, file + " may not be read by user " + Ownership.processUser() + "; change its owner");
         } catch (IOException e) {
-            return new FenceFile(file, Map.of(), List.of(file + " cannot be read: " + e.getMessage()));
+            return unusable(file, file + " cannot be read: " + e.getMessage());
         }
+    }
+
+    private static FenceFile unusable(Path file, String why) {
+        return new FenceFile(file, Map.of(), List.of(why));
     }
 
     private static FenceFile parse(Path file, List<String> lines) {

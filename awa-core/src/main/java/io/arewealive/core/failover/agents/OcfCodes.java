@@ -26,7 +26,7 @@ public final class OcfCodes {
             "agent not installed");
 
     private static final Map<Long, String> OTHERS =
-            Map.of(1L, "failed", 7L, "not running", 8L, "promoted", 9L, "failed while promoted", 190L, "degraded");
+            Map.of(7L, "not running", 8L, "promoted", 9L, "failed while promoted", 190L, "degraded");
 
     private OcfCodes() {}
 

@@ -1,6 +1,6 @@
 package io.arewealive.core.failover.agents;
 
-import java.util.Locale;
+import io.arewealive.show.Words;
 
 /** What a package asks of a resource. */
 public enum ResourceAction {
@@ -21,6 +21,6 @@ public enum ResourceAction {
 
     /** Returns the argument for an agent. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return Words.of(this);
     }
 }

@@ -208,13 +208,12 @@ final class PackageView {
 
     /** Returns whether the other voters that are online are a majority. */
     boolean hasMajorityWithout(Set<NodeId> nodes) {
-        return 2
-                        * status.nodes().stream()
-                                .filter(each -> !nodes.contains(each.id())
-                                        && each.state() == NodeState.ONLINE
-                                        && status.voters().contains(each.name()))
-                                .count()
-                > status.voters().size();
+        long remaining = status.nodes().stream()
+                .filter(each -> !nodes.contains(each.id())
+                        && each.state() == NodeState.ONLINE
+                        && status.voters().contains(each.name()))
+                .count();
+        return 2 * remaining > status.voters().size();
     }
 
     /** Returns the presences that may run, except on lost nodes where the end of the lease is all that can be known. */

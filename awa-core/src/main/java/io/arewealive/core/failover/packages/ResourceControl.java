@@ -115,7 +115,7 @@ record ResourceControl(
                 "timeout -s KILL " + Math.max(1, limit.toSeconds()) + " ");
     }
 
-    /** Agents become forceful shortly before the limit that they are told, so each must leave time for the others. */
+    /** Agents become forceful shortly before the limit that they receive, so each must leave time for the others. */
     private Duration stopShare(Resource resource, Duration limit) {
         long total = resources().stream().mapToLong(this::stopWeight).sum();
         return Duration.ofSeconds(

@@ -3,7 +3,6 @@ package io.arewealive.core.network.requests;
 import io.arewealive.ask.Answer;
 import io.arewealive.ask.QuestionHandler;
 import io.arewealive.ask.Questions;
-import io.arewealive.ask.RequestHandler;
 import io.arewealive.ask.Requests;
 import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
@@ -12,7 +11,6 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.RequestRefusal;
 import io.arewealive.node.NodeId;
-import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -36,7 +34,7 @@ import java.util.function.Supplier;
  * requests are refused with that reason. Thread-safe.
  */
 @SuppressWarnings("deprecation") // it also serves callers of the former names
-public final class NodeRequests implements Requests, Questions, AutoCloseable {
+public final class NodeRequests implements Questions, AutoCloseable {
 
     private static final int MAX_PENDING = 10_000;
     private static final int MAX_QUEUED = 256;
@@ -242,16 +240,5 @@ public final class NodeRequests implements Requests, Questions, AutoCloseable {
         executor.shutdownNow();
         timer.shutdownNow();
         List.copyOf(pending.keySet()).forEach(this::reportMissing);
-    }
-
-    @Override
-    public Registration handle(String topic, RequestHandler handler) {
-        return answer(topic, handler::handle)::close;
-    }
-
-    @Override
-    public void send(
-            String topic, Collection<String> nodes, byte[] request, Duration timeout, Consumer<Answer> listener) {
-        ask(topic, nodes, request, timeout, listener);
     }
 }
