@@ -2,6 +2,7 @@ package io.arewealive.core.failover.rules;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
+import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.HeldLeadership.Stage;
 import io.arewealive.core.failover.rules.OrphanedLeases.OrphanedLease;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
@@ -46,6 +48,7 @@ public final class LeadershipRules {
     /** Limit for the leases that one log entry renews. */
     private static final int MAX_LEASES_PER_RENEWAL = 500;
 
+    private static final int MAX_GIVEN_UP = 10_000;
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -58,6 +61,10 @@ public final class LeadershipRules {
     private final Map<Long, PendingWrite> pendingWrites = new HashMap<>();
     private final List<Decision> decisions = new ArrayList<>();
     private final OrphanedLeases orphanedLeases = new OrphanedLeases();
+
+    /** The leases that this process has stopped using. Their records may become visible only afterwards. */
+    private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
+
     private LeaseTiming timing;
     private long lastNumber;
     private long nowNanos;
@@ -353,7 +360,10 @@ public final class LeadershipRules {
         }
         leadership.hold(holder, held.lease(), nowNanos, leadership.tenureNanos(timing));
         leadership.isConfirmed = false; // only a renewal sent from now on confirms it, within that time
-        if (holder.start() < incarnation || !leadership.isCandidate || isLeaseLost.test(leadership.claimedNanos)) {
+        if (holder.start() < incarnation
+                || !leadership.isCandidate
+                || givenUp.contains(held.lease())
+                || isLeaseLost.test(leadership.claimedNanos)) {
             leadership.stage = Stage.RELEASING;
             leadership.why = holder.start() < incarnation ? "its process has ended" : RESIGNED;
         }
@@ -453,6 +463,7 @@ public final class LeadershipRules {
     }
 
     private void stop(HeldLeadership leadership, String why) {
+        givenUp.add(leadership.lease);
         leadership.why = why;
         if (leadership.leads) {
             leadership.stage = Stage.STOPPING;

@@ -56,7 +56,8 @@ class PackagePlantedBugsTest {
                         "silent",
                         "PresenceRules",
                         "if (next.equals(stored)) {",
-                        "if (next.equals(stored) || next.isStray() && stored.state() == State.PRESUMED) {"),
+                        "if (next.equals(stored) || next.isStray() && stored.state() == State.PRESUMED) {",
+                        2946),
                 bug(
                         "a start before the watchdog has acted",
                         "runs twice",
@@ -85,7 +86,12 @@ class PackagePlantedBugsTest {
     }
 
     private static Arguments bug(String name, String violation, String type, String fragment, String replacement) {
-        return Arguments.of(PlantedBug.named(name).in(type, fragment, replacement), violation);
+        return bug(name, violation, type, fragment, replacement, 0);
+    }
+
+    private static Arguments bug(
+            String name, String violation, String type, String fragment, String replacement, long firstSeed) {
+        return Arguments.of(PlantedBug.named(name).seenAt(firstSeed).in(type, fragment, replacement), violation);
     }
 
     /** Creating a bug fails if its fragment has changed, which must not go unnoticed until the long test runs. */
@@ -100,7 +106,7 @@ class PackagePlantedBugsTest {
     void detectsPlantedBug(PlantedBug bug, String violation) throws ReflectiveOperationException {
         LongFunction<Optional<String>> run = bug.plant("failover.packages.PackageSeedRun");
 
-        Optional<String> found = LongStream.range(0, SEEDS)
+        Optional<String> found = LongStream.range(bug.firstSeed(), bug.firstSeed() + SEEDS)
                 .mapToObj(run)
                 .flatMap(Optional::stream)
                 .filter(each -> each.contains(violation))

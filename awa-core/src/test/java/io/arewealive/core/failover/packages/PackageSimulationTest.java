@@ -46,6 +46,12 @@ class PackageSimulationTest {
         assertDoesNotThrow(new PackageSimulation(841, SimCluster.Fence.IGNORED)::run);
     }
 
+    /** With this seed, a node hands the package over before it has seen the record of its own lease. */
+    @Test
+    void continuesAfterAnImmediateHandover() {
+        assertDoesNotThrow(new PackageSimulation(2550)::run);
+    }
+
     private static void trace(long seed) {
         var simulation = new PackageSimulation(seed);
         try {

@@ -2,6 +2,7 @@ package io.arewealive.core.failover.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeadershipRulesTest {
 
@@ -125,6 +127,45 @@ class LeadershipRulesTest {
         assertEquals(
                 expected,
                 leaderships.decide(snapshot, 2, Instant.EPOCH).get(0).getClass().getSimpleName());
+    }
+
+    /** A package that has handed a lease over does not use it again, so a node that kept it would block the package for good. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void releasesLeaseThatItGaveUpBeforeItsRecordWasVisible(boolean entersAgain) {
+        leaderships.enter("report", 0, false);
+        List<Decision> first = decide(true);
+        var claim = (Decision.Claim) first.get(1);
+        leaderships.written(((Decision.Write) first.get(0)).number(), done(), 0);
+        leaderships.written(claim.number(), done(), 0);
+        assertTrue(decisionsAt(Duration.ZERO).contains("Lead"));
+        if (entersAgain) {
+            leaderships.withdraw("report");
+        } else {
+            leaderships.resign("report", Duration.ofSeconds(1), 0);
+        }
+        for (Decision decision : decisions) {
+            if (decision instanceof Decision.Write write) {
+                leaderships.written(write.number(), done(), 0);
+            }
+        }
+        decide(true);
+        leaderships.stopped("report", 7, 0);
+        decide(true);
+        decide(true);
+        leaderships.enter("report", 0, false);
+
+        var state = new ClusterSnapshot.LeadershipState(
+                Optional.of(new ClusterSnapshot.HeldLease(claim.holder(), 7, 1)),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        var snapshot = new ClusterSnapshot(SELF, "db-1", true, new TreeMap<>(Map.of("report", state)), Map.of(), true);
+        leaderships.decide(snapshot, 0, Instant.EPOCH);
+
+        assertInstanceOf(
+                Decision.Release.class,
+                leaderships.decide(snapshot, 0, Instant.EPOCH).get(0));
     }
 
     private static Outcome done() {
