@@ -24,6 +24,7 @@ module io.arewealive.api {
     exports io.arewealive.node;
     exports io.arewealive.part;
     exports io.arewealive.show;
+    exports io.arewealive.spi;
     exports io.arewealive.status;
     exports io.arewealive.text;
 

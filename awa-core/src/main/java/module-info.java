@@ -1,5 +1,6 @@
 /** The implementation of {@code io.arewealive.api}. It is open because JGroups and JPA access its classes by reflection. */
-@SuppressWarnings("requires-automatic") // JGroups declares only its module name
+// JGroups declares only its module name, awa-test is built later, and extensions of the former type are loaded, too.
+@SuppressWarnings({"requires-automatic", "module", "deprecation"})
 open module io.arewealive.core {
     requires transitive io.arewealive.api;
     requires jakarta.json;
@@ -14,10 +15,28 @@ open module io.arewealive.core {
     requires static org.hsqldb;
     requires static org.jspecify;
 
+    exports io.arewealive.core.consensus to
+            io.arewealive.test;
+    exports io.arewealive.core.consensus.keyvalue to
+            io.arewealive.test;
+    exports io.arewealive.core.consensus.state to
+            io.arewealive.test;
+    exports io.arewealive.core.failover.jobs to
+            io.arewealive.test;
+    exports io.arewealive.core.failover.rules to
+            io.arewealive.test;
+    exports io.arewealive.core.failover.schedule to
+            io.arewealive.test;
+    exports io.arewealive.core.records to
+            io.arewealive.test;
+    exports io.arewealive.core.remedy to
+            io.arewealive.test;
+
     uses io.arewealive.core.settings.ProbeCatalogue;
     uses io.arewealive.face.Face;
     uses io.arewealive.failover.DriverProvider;
     uses io.arewealive.heartbeat.ProbeProvider;
+    uses io.arewealive.spi.NodeExtension;
 
     provides io.arewealive.AwaProvider with
             io.arewealive.core.node.CoreProvider;

@@ -9,6 +9,6 @@ module io.arewealive.jmx {
 
     exports io.arewealive.jmx;
 
-    provides io.arewealive.face.Face with
-            io.arewealive.jmx.JmxFace;
+    provides io.arewealive.spi.NodeExtension with
+            io.arewealive.jmx.JmxExtension;
 }

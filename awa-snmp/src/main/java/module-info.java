@@ -5,6 +5,6 @@ module io.arewealive.snmp {
     requires org.snmp4j;
     requires static org.jspecify;
 
-    provides io.arewealive.face.Face with
-            io.arewealive.snmp.SnmpFace;
+    provides io.arewealive.spi.NodeExtension with
+            io.arewealive.snmp.SnmpExtension;
 }

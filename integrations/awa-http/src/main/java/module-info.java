@@ -10,6 +10,6 @@ module io.arewealive.http {
 
     exports io.arewealive.http;
 
-    provides io.arewealive.face.Face with
-            io.arewealive.http.server.HttpFace;
+    provides io.arewealive.spi.NodeExtension with
+            io.arewealive.http.server.HttpExtension;
 }

@@ -100,6 +100,16 @@ public interface Awa extends Cluster, AutoCloseable {
     @Deprecated
     Questions questions();
 
+    /**
+     * Replaces the keys of all nodes with new ones while the cluster runs. All nodes must be online.
+     *
+     * @return a report for people
+     * @throws IllegalStateException if that is not possible now; the message says why, and what was changed
+     */
+    default String renewKeys() throws InterruptedException {
+        throw new UnsupportedOperationException("this node does not support the renewal of keys");
+    }
+
     /** Adds a listener for both streams, starting with the next event. */
     default void addListener(AwaListener listener) {
         addListener(listener, Set.of(EventStream.values()));

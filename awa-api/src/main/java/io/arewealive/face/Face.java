@@ -3,11 +3,8 @@ package io.arewealive.face;
 import io.arewealive.config.ConfigProblem;
 import java.util.List;
 
-/**
- * A management interface of an instance, such as JMX or SNMP. Implementations read the published status and never block the instance.
- *
- * <p>They are found by {@link java.util.ServiceLoader}, opened once for every instance that starts, and closed with it.
- */
+/** @deprecated Use {@link io.arewealive.spi.NodeExtension}. */
+@Deprecated
 public interface Face {
 
     /** Returns the name of this interface in messages and settings, for example {@code jmx}. */

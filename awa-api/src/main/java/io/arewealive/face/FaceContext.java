@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The services that an instance provides to a management interface. */
+/** @deprecated Use {@link io.arewealive.spi.ExtensionContext}. */
+@Deprecated
 public interface FaceContext extends FaceSettings {
 
     /** Returns the instance to manage. */

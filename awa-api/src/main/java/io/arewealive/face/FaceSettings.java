@@ -4,7 +4,8 @@ import io.arewealive.config.Setting;
 import java.util.List;
 import java.util.Optional;
 
-/** The configuration of an instance as visible to a management interface, even before the instance exists. */
+/** @deprecated Use {@link io.arewealive.spi.ExtensionSettings}. */
+@Deprecated
 public interface FaceSettings {
 
     /** Returns the value of a setting, including defaults; empty for an unknown key. Secrets are not masked. */

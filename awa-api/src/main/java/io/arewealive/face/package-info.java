@@ -1,4 +1,4 @@
-/** The extension point for management interfaces (JMX, SNMP, HTTP). */
+/** TLS for management interfaces, and the former names of {@link io.arewealive.spi}. */
 @NullMarked
 package io.arewealive.face;
 

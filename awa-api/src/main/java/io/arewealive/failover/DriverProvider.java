@@ -2,10 +2,10 @@ package io.arewealive.failover;
 
 import io.arewealive.part.PartSettings;
 
-/** Creates the drivers of one kind for {@code awa.drivers}; found by {@link java.util.ServiceLoader}. */
+/** Creates the drivers of one kind for {@code awa.hooks}; found by {@link java.util.ServiceLoader}. */
 public interface DriverProvider {
 
-    /** Returns the value of {@code awa.drivers.NAME.kind} that selects this provider. */
+    /** Returns the value of {@code awa.hooks.NAME.kind} that selects this provider. */
     String kind();
 
     /**

@@ -2,6 +2,7 @@ package io.arewealive.heartbeat;
 
 import io.arewealive.part.Registration;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Service monitoring on a node. Thread-safe. {@code awa.status().sections().of(Section.SERVICES)} contains the state of all services, and
@@ -14,6 +15,10 @@ import java.time.Duration;
  *                 ? Finding.RUNNING
  *                 : Finding.of(StateCode.WRONG_ANSWER, queue.size() + " orders wait"));
  * }</pre>
+ *
+ * <p>The methods that operate services, actions and checks return when the cluster has recorded the request, and wait up to 10 s for that.
+ * Otherwise they throw an {@link IllegalStateException} with the reason. Those for services return the ids of the actions that they have queued;
+ * {@code Section.ACTIONS} of the status lists these until they are done.
  */
 public interface Monitoring {
 
@@ -55,4 +60,74 @@ public interface Monitoring {
      * @throws IllegalArgumentException if the name is invalid, or if this node already has a handler of this name
      */
     Registration addChangeHandler(String name, Worker worker);
+
+    /** Starts the services with this name, or those of this cluster or host. */
+    default List<Long> start(String services) {
+        throw unsupported();
+    }
+
+    /** Stops services; see {@link #start}. */
+    default List<Long> stop(String services) {
+        throw unsupported();
+    }
+
+    /** Restarts services; see {@link #start}. */
+    default List<Long> restart(String services) {
+        throw unsupported();
+    }
+
+    /** Makes a service the master of a group that has none. */
+    default List<Long> promote(String service) {
+        throw unsupported();
+    }
+
+    /** Takes the role of master from a service. */
+    default List<Long> demote(String service) {
+        throw unsupported();
+    }
+
+    /** Demotes the master of a group, and then promotes this service. */
+    default List<Long> switchMaster(String service) {
+        throw unsupported();
+    }
+
+    /** Queues an action again that has failed, or whose outcome is unknown. */
+    default void retryAction(long id) {
+        throw unsupported();
+    }
+
+    /** Removes an action; those that wait for it continue. For a demote, this confirms that the service is no longer a master. */
+    default void forgetAction(long id) {
+        throw unsupported();
+    }
+
+    /** Removes an action and all that wait for it. */
+    default void cancelAction(long id) {
+        throw unsupported();
+    }
+
+    /** Removes all actions that are not running, and returns their number. */
+    default int clearActions() {
+        throw unsupported();
+    }
+
+    /** Acknowledges the present failures of a scheduled check on all nodes. */
+    default void acknowledgeCheck(String check) {
+        throw unsupported();
+    }
+
+    /** Suppresses the alerts of a scheduled check on a node, or on {@code all}, for 1 s to 30 days. */
+    default void silenceCheck(String check, String node, Duration time) {
+        throw unsupported();
+    }
+
+    /** Ends the schedule of a check on all nodes, and deletes its results. */
+    default void unscheduleCheck(String check) {
+        throw unsupported();
+    }
+
+    private static UnsupportedOperationException unsupported() {
+        return new UnsupportedOperationException(
+                "this node does not support operations on services, actions and checks");
+    }
 }

@@ -5,6 +5,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import io.arewealive.text.TextTable.Cell;
 import java.time.Duration;
@@ -107,7 +108,10 @@ public final class StatusTable {
 
     private static List<String> lines(Problem problem, boolean colours) {
         String first = ink(problem.severity()).write(problem.severity().word().toUpperCase(Locale.ROOT), colours) + " "
-                + Printable.of(problem.subject() + ": " + problem.message());
+                + Printable.of(problem.subject() + ": " + problem.message())
+                + (problem.code() == ProblemCode.UNKNOWN
+                        ? ""
+                        : " [" + problem.code().word() + "]");
         return problem.remedy().isEmpty() ? List.of(first) : List.of(first, "  -> " + Printable.of(problem.remedy()));
     }
 

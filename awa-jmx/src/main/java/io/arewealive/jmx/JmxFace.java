@@ -2,39 +2,23 @@ package io.arewealive.jmx;
 
 import io.arewealive.face.Face;
 import io.arewealive.face.FaceContext;
-import io.arewealive.jmx.bean.Beans;
-import java.lang.management.ManagementFactory;
-import javax.management.MBeanServer;
+import io.arewealive.spi.ExtensionContext;
 
-/**
- * Exposes an instance as MBeans in the MBean server that the application provides, or otherwise in the platform MBean server. Opens no
- * port. Disabled by {@code awa.jmx.enabled=false}.
- */
+/** @deprecated Use {@link JmxExtension}. */
+@Deprecated
 public final class JmxFace implements Face {
+    private final JmxExtension extension = new JmxExtension();
 
-    /** Called by {@link java.util.ServiceLoader}. */
+    /** Creates an instance. */
     public JmxFace() {}
 
     @Override
     public String name() {
-        return "jmx";
+        return extension.name();
     }
 
-    /**
-     * Registers the MBeans.
-     *
-     * @throws IllegalStateException if another instance has registered the same names
-     */
     @Override
     public AutoCloseable open(FaceContext context) {
-        boolean enabled = !context.setting("awa.jmx.enabled").orElse("").equalsIgnoreCase("false");
-        if (!enabled) {
-            return () -> {};
-        }
-        var server = context.resource(MBeanServer.class).orElseGet(ManagementFactory::getPlatformMBeanServer);
-        int nodeBeans =
-                context.setting("awa.jmx.node-beans").map(Integer::parseInt).orElse(Beans.MAX_NODE_BEANS);
-        String thread = "awa-jmx-" + context.awa().status().viewer();
-        return Beans.open(context.awa(), server, nodeBeans, work -> context.thread(thread, work));
+        return extension.open(ExtensionContext.of(context));
     }
 }

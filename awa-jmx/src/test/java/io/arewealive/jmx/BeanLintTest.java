@@ -18,13 +18,13 @@ class BeanLintTest {
 
     @Test
     void allBeansPass() throws Exception {
-        try (var face = new JmxFace().open(FakeContext.of(FakeAwa.threeNodes(), MBeanServer.class, server))) {
+        try (var extension = new JmxExtension().open(FakeContext.of(FakeAwa.threeNodes(), MBeanServer.class, server))) {
             assertEquals(List.of(), BeanLint.check(server, "io.arewealive:*"));
             assertEquals(
                     3,
                     server.queryNames(new ObjectName("io.arewealive:type=Node,*"), null)
                             .size(),
-                    face.toString());
+                    extension.toString());
         }
     }
 

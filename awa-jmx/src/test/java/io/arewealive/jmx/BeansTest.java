@@ -194,7 +194,7 @@ class BeansTest {
         var context = FakeContext.of(awa, MBeanServer.class, server);
         context.settings.put("awa.jmx.enabled", "false");
 
-        new JmxFace().open(context).close();
+        new JmxExtension().open(context).close();
 
         assertEquals(0, awa.listenerCount());
     }

@@ -21,7 +21,7 @@ class JdkOnlyClientIT {
     @Test
     void clientWithOnlyTheJdkReadsInvokesAndListens(@TempDir Path directory) throws Exception {
         copy(JdkOnlyClient.class, directory);
-        try (var face = new JmxFace().open(FakeContext.of(FakeAwa.threeNodes(), MBeanServer.class, server));
+        try (var extension = new JmxExtension().open(FakeContext.of(FakeAwa.threeNodes(), MBeanServer.class, server));
                 var connector = JmxServer.start(server)) {
             var output = directory.resolve("output");
             var process = new ProcessBuilder(
@@ -35,7 +35,7 @@ class JdkOnlyClientIT {
                     .redirectOutput(output.toFile())
                     .start();
             try {
-                assertTrue(process.waitFor(60, TimeUnit.SECONDS), face.toString());
+                assertTrue(process.waitFor(60, TimeUnit.SECONDS), extension.toString());
             } finally {
                 process.destroyForcibly();
             }

@@ -41,13 +41,13 @@ class RemoteAwaIT {
 
     private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private final FakeAwa awa = FakeAwa.threeNodes();
-    private AutoCloseable face;
+    private AutoCloseable extension;
     private JmxServer connector;
     private RemoteAwa remote;
 
     @BeforeEach
     void connect() throws Exception {
-        face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, server));
+        extension = new JmxExtension().open(FakeContext.of(awa, MBeanServer.class, server));
         connector = JmxServer.start(server);
         remote = RemoteAwa.connect(connector.url(), "operator", "secret", TIMEOUT);
     }
@@ -56,7 +56,7 @@ class RemoteAwaIT {
     void disconnect() throws Exception {
         remote.close();
         connector.close();
-        face.close();
+        extension.close();
     }
 
     @Test
@@ -246,7 +246,7 @@ class RemoteAwaIT {
 
     @Test
     void reportsJvmWithoutNode() throws Exception {
-        face.close();
+        extension.close();
 
         var failure = assertThrows(RemoteAwaException.class, remote::status);
         assertEquals(Reason.NO_NODE, failure.reason());

@@ -28,13 +28,13 @@ class RemoteDriverIT {
     private final FakeAwa awa = FakeAwa.threeNodes();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final MBeanServer beans = MBeanServerFactory.newMBeanServer();
-    private AutoCloseable face;
+    private AutoCloseable extension;
     private JmxServer server;
     private RemoteDriver driver;
 
     @BeforeEach
     void open() throws Exception {
-        face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, beans));
+        extension = new JmxExtension().open(FakeContext.of(awa, MBeanServer.class, beans));
         server = JmxServer.start(beans);
         driver = RemoteDriver.open(
                 () -> new RemoteServer(server.url().toString(), "operator", "secret"), "proxy", "master", new Driver() {
@@ -56,7 +56,7 @@ class RemoteDriverIT {
     void close() throws Exception {
         driver.close();
         server.close();
-        face.close();
+        extension.close();
     }
 
     @Test

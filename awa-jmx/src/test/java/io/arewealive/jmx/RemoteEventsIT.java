@@ -33,12 +33,12 @@ class RemoteEventsIT {
     private final List<JmxServer> connectors = new ArrayList<>();
     private final List<Supplier<RemoteServer>> servers = new ArrayList<>();
     private final List<Event> received = new CopyOnWriteArrayList<>();
-    private AutoCloseable face;
+    private AutoCloseable extension;
     private RemoteAwa remote;
 
     @BeforeEach
     void connect() throws Exception {
-        face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, server));
+        extension = new JmxExtension().open(FakeContext.of(awa, MBeanServer.class, server));
         for (int i = 0; i < 2; i++) {
             var connector = JmxServer.start(server);
             connectors.add(connector);
@@ -53,7 +53,7 @@ class RemoteEventsIT {
         for (var connector : connectors) {
             connector.close();
         }
-        face.close();
+        extension.close();
     }
 
     @Test
@@ -134,9 +134,9 @@ class RemoteEventsIT {
     void pendingRequestEndsWhenBeansAreRemoved() throws Exception {
         try (var follower = remote.follow(EventStream.CLUSTER, 0, received::add)) {
             Awaitility.await().atMost(TIMEOUT).until(RemoteEventsIT::hasFollowerThread);
-            face.close();
+            extension.close();
 
-            face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, server));
+            extension = new JmxExtension().open(FakeContext.of(awa, MBeanServer.class, server));
             emit(1);
 
             awaitNumbers(1, 1);

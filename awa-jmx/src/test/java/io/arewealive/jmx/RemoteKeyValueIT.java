@@ -51,13 +51,13 @@ class RemoteKeyValueIT {
     private final FakeAwa awa = FakeAwa.threeNodes();
     private final List<JmxServer> connectors = new ArrayList<>();
     private final List<Supplier<RemoteServer>> servers = new ArrayList<>();
-    private AutoCloseable face;
+    private AutoCloseable extension;
     private RemoteAwa remote;
     private KeyValue keyValue;
 
     @BeforeEach
     void connect() throws Exception {
-        face = new JmxFace().open(FakeContext.of(awa, MBeanServer.class, server));
+        extension = new JmxExtension().open(FakeContext.of(awa, MBeanServer.class, server));
         for (int i = 0; i < 2; i++) {
             var connector = JmxServer.start(server);
             connectors.add(connector);
@@ -73,7 +73,7 @@ class RemoteKeyValueIT {
         for (var connector : connectors) {
             connector.close();
         }
-        face.close();
+        extension.close();
     }
 
     static Stream<KvWrite> writes() {

@@ -2,12 +2,12 @@ package io.arewealive.snmp;
 
 import io.arewealive.Awa;
 import io.arewealive.event.EventStream;
-import io.arewealive.face.FaceContext;
 import io.arewealive.snmp.agent.Agent;
 import io.arewealive.snmp.agent.EngineFile;
 import io.arewealive.snmp.agent.EngineIdentity;
 import io.arewealive.snmp.mib.AwaMib;
 import io.arewealive.snmp.trap.Notifier;
+import io.arewealive.spi.ExtensionContext;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +31,7 @@ final class AgentView implements AutoCloseable {
     private Optional<Notifier> notifier = Optional.empty(); // set by start
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private AgentView(FaceContext context, SharedAgent shared) {
+    private AgentView(ExtensionContext context, SharedAgent shared) {
         this.awa = context.awa();
         this.shared = shared;
         this.cluster = awa.status().cluster();
@@ -40,7 +40,7 @@ final class AgentView implements AutoCloseable {
         this.loadingThread = context.thread("awa-snmp-events-" + node, this::load);
     }
 
-    static AgentView open(FaceContext context, SnmpSettings settings) {
+    static AgentView open(ExtensionContext context, SnmpSettings settings) {
         SharedAgent shared = context.resource(SharedAgent.class).orElseGet(SharedAgent::new);
         InstantSource clock = context.resource(InstantSource.class).orElseGet(InstantSource::system);
         var agentView = new AgentView(context, shared);
@@ -48,7 +48,7 @@ final class AgentView implements AutoCloseable {
         return agentView;
     }
 
-    private void start(FaceContext context, SnmpSettings settings, InstantSource clock) {
+    private void start(ExtensionContext context, SnmpSettings settings, InstantSource clock) {
         var mib = AwaMib.at(settings.root());
         var views = new LatestView(awa, events, clock);
         EngineIdentity identity =

@@ -3,7 +3,6 @@ package io.arewealive.snmp;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
-import io.arewealive.face.FaceSettings;
 import io.arewealive.snmp.agent.Community;
 import io.arewealive.snmp.agent.ListenAddress;
 import io.arewealive.snmp.agent.Principals;
@@ -13,6 +12,7 @@ import io.arewealive.snmp.agent.User;
 import io.arewealive.snmp.mib.AwaMib;
 import io.arewealive.snmp.mib.Root;
 import io.arewealive.snmp.trap.Receiver;
+import io.arewealive.spi.ExtensionSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,11 +32,11 @@ final class SettingsReader {
     private static final String ROOT = "awa.snmp.root-oid";
     private static final int MAX_USER_NAME = 32;
 
-    private final FaceSettings settings;
+    private final ExtensionSettings settings;
     private final Map<String, String> origins;
     private final List<ConfigProblem> problems = new ArrayList<>();
 
-    private SettingsReader(FaceSettings settings) {
+    private SettingsReader(ExtensionSettings settings) {
         this.settings = settings;
         this.origins = settings.effective().stream()
                 .collect(Collectors.toMap(Setting::key, Setting::origin, (a, b) -> b, TreeMap::new));
@@ -47,7 +47,7 @@ final class SettingsReader {
      *
      * @throws ConfigException with all problems
      */
-    static SnmpSettings read(FaceSettings settings) {
+    static SnmpSettings read(ExtensionSettings settings) {
         var reader = new SettingsReader(settings);
         SnmpSettings read = reader.read();
         if (!reader.problems.isEmpty()) {
@@ -57,7 +57,7 @@ final class SettingsReader {
     }
 
     /** Returns all problems with the settings. */
-    static List<ConfigProblem> problems(FaceSettings settings) {
+    static List<ConfigProblem> problems(ExtensionSettings settings) {
         var reader = new SettingsReader(settings);
         reader.read();
         return List.copyOf(reader.problems);

@@ -1,39 +1,45 @@
 package io.arewealive.snmp;
 
 import io.arewealive.config.ConfigProblem;
+import io.arewealive.config.Setting;
 import io.arewealive.face.Face;
 import io.arewealive.face.FaceContext;
 import io.arewealive.face.FaceSettings;
+import io.arewealive.spi.ExtensionContext;
+import io.arewealive.spi.ExtensionSettings;
 import java.util.List;
+import java.util.Optional;
 
-/** Exposes an instance through SNMP, and sends notifications about its events. Enabled by {@code awa.snmp.enabled=true}. */
+/** @deprecated Use {@link SnmpExtension}. */
+@Deprecated
 public final class SnmpFace implements Face {
+    private final SnmpExtension extension = new SnmpExtension();
 
-    /** Called by {@link java.util.ServiceLoader}. */
+    /** Creates an instance. */
     public SnmpFace() {}
 
     @Override
     public String name() {
-        return "snmp";
+        return extension.name();
     }
 
     @Override
     public List<ConfigProblem> check(FaceSettings settings) {
-        return isEnabled(settings) ? SettingsReader.problems(settings) : List.of();
+        return extension.check(new ExtensionSettings() {
+            @Override
+            public Optional<String> setting(String key) {
+                return settings.setting(key);
+            }
+
+            @Override
+            public List<Setting> effective() {
+                return settings.effective();
+            }
+        });
     }
 
-    /**
-     * Opens the agent.
-     *
-     * @throws io.arewealive.config.ConfigException if the settings are invalid
-     * @throws io.arewealive.StartException if the agent cannot listen on the configured address
-     */
     @Override
     public AutoCloseable open(FaceContext context) {
-        return isEnabled(context) ? AgentView.open(context, SettingsReader.read(context)) : () -> {};
-    }
-
-    private static boolean isEnabled(FaceSettings settings) {
-        return settings.setting("awa.snmp.enabled").orElse("").equalsIgnoreCase("true");
+        return extension.open(ExtensionContext.of(context));
     }
 }

@@ -318,7 +318,7 @@ class AgentIT {
         for (int i = 0; i < 5; i++) {
             int free = UdpPorts.free();
             ports.add(free);
-            agents.add(new SnmpFace()
+            agents.add(new SnmpExtension()
                     .open(new ExampleNode("cluster-" + i, "n", List.of())
                             .with("awa.snmp.port", Integer.toString(free))
                             .withUser("monitor", "auth-secret", "priv-secret")));
@@ -342,7 +342,7 @@ class AgentIT {
         var other = new ExampleNode("stock", "s-1", List.of());
         other.resources.put(SharedAgent.class, shared);
         try (var first = open()) {
-            try (var second = new SnmpFace().open(other.withUser("x", "xxxxxxxxx", "xxxxxxxxx"))) {
+            try (var second = new SnmpExtension().open(other.withUser("x", "xxxxxxxxx", "xxxxxxxxx"))) {
                 assertEquals("demo", value(v3("snmpget", CLUSTER_NAME)));
                 assertEquals("demo", value(v3("snmpget", "-n", "demo", CLUSTER_NAME)));
                 assertEquals("stock", value(v3("snmpget", "-n", "stock", CLUSTER_NAME)));
@@ -440,7 +440,7 @@ class AgentIT {
             "-v3 -u monitor -l authPriv -a SHA-256 -A auth-secret -x AES -X priv-secret -t 2";
 
     private AutoCloseable open() {
-        return new SnmpFace().open(awa);
+        return new SnmpExtension().open(awa);
     }
 
     private String at() {

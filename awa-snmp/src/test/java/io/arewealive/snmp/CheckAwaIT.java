@@ -45,7 +45,7 @@ class CheckAwaIT {
 
     @BeforeEach
     void open() {
-        agent = new SnmpFace().open(awa);
+        agent = new SnmpExtension().open(awa);
     }
 
     @AfterEach
@@ -260,7 +260,7 @@ class CheckAwaIT {
                 .with("awa.snmp.port", Integer.toString(other))
                 .withUser("monitor", "auth-secret", "priv-secret");
         awa.updateStatus(awa.status().nodes(), false);
-        try (var second = new SnmpFace().open(withQuorum)) {
+        try (var second = new SnmpExtension().open(withQuorum)) {
             assertTrue(check("127.0.0.1:" + port + ",127.0.0.1:" + other, "-w offline=9")
                     .out()
                     .contains("seen by web-7"));

@@ -43,7 +43,7 @@ class FuzzIT {
     private void fuzz(int messages, long seed) throws Exception {
         var random = new Random(seed);
         try (var metronome = new Metronome();
-                var agent = new SnmpFace().open(awa);
+                var agent = new SnmpExtension().open(awa);
                 var client = new Client(port, "look");
                 var socket = new DatagramSocket()) {
             List<byte[]> valid = recordMessages();

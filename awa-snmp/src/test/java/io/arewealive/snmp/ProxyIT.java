@@ -36,7 +36,7 @@ class ProxyIT {
                 %s
                 """.formatted(
                         proxyPort, proxyLine().replace("localhost:1161", "127.0.0.1:" + port)));
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             var builder = new ProcessBuilder(
                             SNMPD, "-f", "-C", "-c", config.toString(), "-Lf", directory + "/snmpd.log", "-I", "-smux")
                     .redirectErrorStream(true)

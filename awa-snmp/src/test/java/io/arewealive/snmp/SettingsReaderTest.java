@@ -80,7 +80,7 @@ class SettingsReaderTest {
     }
 
     private List<String> problems() {
-        return new SnmpFace()
+        return new SnmpExtension()
                 .check(awa).stream()
                         .map(problem -> problem.key() + ": " + problem.message())
                         .toList();

@@ -58,7 +58,7 @@ class TrapAwaIT {
                 .with("awa.snmp.trap.nms.target", "127.0.0.1:" + port);
         Process receiver = receive(port);
         try (var commands = new Commands();
-                var agent = new SnmpFace().open(awa)) {
+                var agent = new SnmpExtension().open(awa)) {
             awa.emit(EventStream.CLUSTER, EventType.NODE_STATUS, Severity.CRITICAL, "web-2", Map.of("to", "offline"));
             assertEquals("SCHEDULE_FORCED_SVC_CHECK;awa-demo;AWA", commands.next());
             assertEquals("SCHEDULE_FORCED_HOST_CHECK;web-2", commands.next());

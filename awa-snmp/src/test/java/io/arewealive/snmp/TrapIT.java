@@ -74,7 +74,7 @@ class TrapIT {
                 .with("awa.snmp.trap.nms.community", "tell");
         setBoots(FAR_AHEAD + Integer.decode(starts) - 2); // users() counts as one start, and the agent as the next
         receive();
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             nodeLost("web-2");
             leaderElected("web-1");
 
@@ -93,7 +93,7 @@ class TrapIT {
 
     @Test
     void repeatsInformUntilReceiverResponds() throws Exception {
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             nodeLost("web-2");
             nodeLost("web-3");
             receive();
@@ -106,7 +106,7 @@ class TrapIT {
     @Test
     void omitsOldReasonWhenNodeIsOnline() throws Exception {
         receive();
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             awa.emit(
                     EventStream.CLUSTER,
                     EventType.NODE_STATUS,
@@ -123,7 +123,7 @@ class TrapIT {
     @Tag("C2")
     void reportsNewMasterButNoOtherLeadership() throws Exception {
         receive();
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             leadershipChanged(EventType.LEADERSHIP, "report", "web-3");
             leadershipChanged(EventType.MASTER, "master", "web-2");
             nodeLost("web-3");
@@ -139,7 +139,7 @@ class TrapIT {
     @Tag("R15")
     void reportsFailureAndMoveOfPackageButNotEachStep() throws Exception {
         receive();
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             packageChanged(Severity.INFO, Map.of("state", "failing", "node", "web-1"));
             packageChanged(Severity.WARNING, Map.of("state", "failed", "node", "web-1"));
             packageChanged(Severity.WARNING, Map.of("state", "halted", "node", "web-1", "fenced", "web-1"));
@@ -162,7 +162,7 @@ class TrapIT {
     @Tag("H16")
     void reportsFailedServiceUnlessItsNodeIsOffline() throws Exception {
         receive();
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             serviceChanged(Map.of("state", "removed", "previous_code", "000000"));
             serviceChanged(Map.of(
                     "state", "stopped", "code", "ER0023", "previous_code", "000000", "cause", "web-2 is offline"));
@@ -199,7 +199,7 @@ class TrapIT {
     @Test
     void reportsFailureAndRecoveryOfJobButNoRetry() throws Exception {
         receive();
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             jobChanged(Severity.INFO, Map.of("job", "report", "state", "retrying"));
             jobChanged(Severity.WARNING, Map.of("job", "report", "state", "failed"));
             jobChanged(Severity.INFO, Map.of("job", "report", "state", "waiting", "over", "true"));
@@ -224,7 +224,7 @@ class TrapIT {
     void sendsOnlyAsLeaderAndAppliesFilter() throws Exception {
         awa.with("awa.snmp.trap.nms.events", "awa.leader");
         receive();
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             nodeLost("web-2"); // excluded by the filter
             leaderElected("web-3");
             nodeLost("web-2");
@@ -239,7 +239,7 @@ class TrapIT {
     @Test
     void reportsLossAndReturnOfQuorumOnce() throws Exception {
         receive();
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.INFO, "cluster", Map.of("quorum", "false"));
             awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.CRITICAL, "cluster", Map.of("quorum", "false"));
             awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.INFO, "cluster", Map.of("quorum", "true"));
@@ -256,7 +256,7 @@ class TrapIT {
                 var lines = new LogLines()) {
             awa.with("awa.snmp.trap.nms.target", "127.0.0.1:" + relay.port());
             Process otherReceiver = receive(port, "stranger", "authUser log monitor priv");
-            try (var agent = new SnmpFace().open(awa)) {
+            try (var agent = new SnmpExtension().open(awa)) {
                 nodeLost("web-2");
                 Awaitility.await()
                         .atMost(TIMEOUT)
@@ -297,7 +297,7 @@ class TrapIT {
                 awa.with("awa.snmp.trap.liar" + liars.size() + ".target", "127.0.0.1:" + liar.port());
                 liars.add(liar);
             }
-            try (var agent = new SnmpFace().open(awa)) {
+            try (var agent = new SnmpExtension().open(awa)) {
                 nodeLost("web-2");
                 Awaitility.await()
                         .atMost(TIMEOUT)
@@ -339,7 +339,7 @@ class TrapIT {
         addRejectingReceiver("plain", "authCommunity log another");
         awa.with("awa.snmp.trap.plain.version", "v2c").with("awa.snmp.trap.plain.community", "tell");
         try (var lines = new LogLines();
-                var agent = new SnmpFace().open(awa)) {
+                var agent = new SnmpExtension().open(awa)) {
             nodeLost("web-2");
             nodeLost("web-3");
             Awaitility.await()
@@ -368,7 +368,7 @@ class TrapIT {
     @Test
     void notifiesReceiverWithNewEngineId() throws Exception {
         Process former = receive();
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             nodeLost("web-2");
             await("STRING: web-2!");
             former.destroyForcibly().waitFor();
@@ -392,7 +392,7 @@ class TrapIT {
                 .with("awa.snmp.trap.nms.inform", Boolean.toString(inform))
                 .with("awa.snmp.trap.nms.community", "tell");
         receive("udp6:[::1]:" + port, "traps", users());
-        try (var agent = new SnmpFace().open(awa)) {
+        try (var agent = new SnmpExtension().open(awa)) {
             nodeLost("web-2");
 
             await("STRING: web-2!");
@@ -408,7 +408,7 @@ class TrapIT {
                 .with("awa.snmp.v2c.community", "x")
                 .with("awa.snmp.users.half.auth-password", "long enough");
 
-        var failure = assertThrows(ConfigException.class, () -> new SnmpFace().open(awa));
+        var failure = assertThrows(ConfigException.class, () -> new SnmpExtension().open(awa));
 
         assertEquals(6, failure.problems().size(), failure.getMessage());
     }

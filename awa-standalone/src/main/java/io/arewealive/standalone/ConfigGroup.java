@@ -6,6 +6,7 @@ import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
 import io.arewealive.core.failover.packages.ControlDirectory;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.Catalogue;
@@ -128,7 +129,7 @@ final class ConfigGroup extends Group {
             try {
                 AwaConfig config = read(shell, serverOptions);
                 openKeys(config);
-                HeapCheck.ofProcess().requireRoomFor(config);
+                HeapCheck.ofProcess().requireRoomFor(config, Wording.COMMANDS);
                 ControlDirectory packages = ControlDirectory.check(config);
                 Stream.concat(config.warnings().stream(), packages.warnings().stream())
                         .forEach(warning -> shell.say("warning: " + warning));

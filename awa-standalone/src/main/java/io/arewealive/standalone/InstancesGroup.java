@@ -30,12 +30,12 @@ final class InstancesGroup extends Group {
                         shell,
                         LEVEL,
                         "start",
-                        "Start instances, through their provider or the command in awa.instances.NAME.start."),
+                        "Start instances, through their provider or the command in awa.machines.NAME.start."),
                 ActionRequestCommand.line(
                         shell,
                         LEVEL,
                         "stop",
-                        "Stop instances, through their provider or the command in" + " awa.instances.NAME.stop."));
+                        "Stop instances, through their provider or the command in" + " awa.machines.NAME.stop."));
     }
 
     @Command(
@@ -48,7 +48,7 @@ final class InstancesGroup extends Group {
                     shell,
                     Section.INSTANCES,
                     TargetSelection::matches,
-                    "no node has an instance; define instances with awa.instances.NAME.ip in the settings of a"
+                    "no node has an instance; define instances with awa.machines.NAME.ip in the settings of a"
                             + " server");
         }
     }

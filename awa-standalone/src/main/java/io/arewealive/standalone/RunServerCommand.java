@@ -6,7 +6,6 @@ import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.config.ConfigException;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.node.Wording;
 import io.arewealive.node.Lifetime;
 import io.arewealive.standalone.demo.DemoTask;
 import io.arewealive.standalone.logging.ServerErr;
@@ -14,6 +13,7 @@ import io.arewealive.standalone.logging.StderrLog;
 import io.arewealive.standalone.system.Installation;
 import io.arewealive.standalone.system.StartMarker;
 import io.arewealive.standalone.system.SystemdNotifier;
+import io.arewealive.status.RemedyStyle;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
@@ -229,11 +229,11 @@ final class RunServerCommand implements Callable<Integer> {
 
     private AwaBuilder builder(Optional<StartDecision> answer) {
         AwaBuilder builder = onlyOptions
-                ? Awa.builder().lifetime(Lifetime.PERMANENT).resource(Wording.class, Wording.COMMANDS)
+                ? Awa.builder().lifetime(Lifetime.PERMANENT).resource(RemedyStyle.class, RemedyStyle.COMMANDS)
                 : Awa.builder().standalone();
         if (!onlyOptions && isPackagedServer()) {
             builder.resource(
-                    Wording.class, Installation.of(shell.sources().get()).wording(Installation.DATA));
+                    RemedyStyle.class, Installation.of(shell.sources().get()).remedyStyle(Installation.DATA));
             if (StartMarker.REPLACE.exists(Installation.DATA)) {
                 builder.set("awa.node.replace", "true", "awa join --replace");
             }

@@ -6,7 +6,6 @@ import io.arewealive.standalone.control.NoServerException;
 import io.arewealive.standalone.elsewhere.BackgroundTask;
 import io.arewealive.standalone.elsewhere.PeerStatus;
 import io.arewealive.standalone.elsewhere.PeerStatus.View;
-import io.arewealive.standalone.system.Installation;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.StatusJson;
 import io.arewealive.status.ClusterStatus;
@@ -137,10 +136,7 @@ final class StatusCommand extends AskingCommand implements Callable<Integer> {
     }
 
     private View queryPeers(KnownNodes known) throws InterruptedException {
-        var peerStatus = new PeerStatus(
-                known,
-                serverOptions().dataDirectory(shell()),
-                Installation.of(shell().sources().get()));
+        var peerStatus = new PeerStatus(known, serverOptions().dataDirectory(shell()));
         try {
             return peerStatus.ask(new ServersKeys(shell(), serverOptions()).open(known));
         } catch (CommandFailed e) {

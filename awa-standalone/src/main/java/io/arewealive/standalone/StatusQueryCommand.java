@@ -5,7 +5,6 @@ import io.arewealive.jmx.Server;
 import io.arewealive.standalone.control.NoServerException;
 import io.arewealive.standalone.elsewhere.PeerStatus;
 import io.arewealive.standalone.elsewhere.PeerStatus.View;
-import io.arewealive.standalone.system.Installation;
 import io.arewealive.status.ClusterStatus;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -30,10 +29,7 @@ abstract class StatusQueryCommand extends AskingCommand implements Callable<Inte
 
     private ClusterStatus ask(NoServerException why) throws InterruptedException {
         KnownNodes known = knownNodes().orElseThrow(() -> why);
-        View view = new PeerStatus(
-                        known,
-                        serverOptions().dataDirectory(shell()),
-                        Installation.of(shell().sources().get()))
+        View view = new PeerStatus(known, serverOptions().dataDirectory(shell()))
                 .ask(new ServersKeys(shell(), serverOptions()).open(known));
         if (!view.isLive()) {
             throw why;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.StartException.Reason;
 import io.arewealive.core.settings.Catalogue;
 import io.arewealive.core.settings.KeySpec;
+import io.arewealive.status.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,41 +23,20 @@ import org.junit.jupiter.api.Test;
 class PageContentTest {
 
     private static final Path DOCS = Path.of("../docs");
-    private static final Path CORE = Path.of("../awa-core/src/main/java/io/arewealive/core");
-    private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
     /** A line of a settings file, even if it is commented out. */
     private static final Pattern SETTING = Pattern.compile("(?m)^#?(awa\\.[\\w.-]+)=(.*)$");
-    /** Shorter pieces only connect values, such as "left at " and " s". */
-    private static final int MIN_LENGTH = 12;
 
     @Test
-    void explainsEveryProblemOfStatus() throws IOException {
-        String text = Files.readString(DOCS.resolve("troubleshooting.md")).replace("`", "");
-        List<String> missing = new ArrayList<>();
-        int pieces = 0;
-        for (String source : List.of(
-                "consensus/machine/membership/TwoNodeQuorum.java",
-                "consensus/machine/status/StatusProblems.java",
-                "consensus/machine/context/Quorum.java",
-                "consensus/machine/commands/CapacityCheck.java",
-                "consensus/machine/status/RedundancyReport.java",
-                "failover/leadership/DriverProblems.java",
-                "failover/jobs/JobProblems.java",
-                "failover/leadership/VacantLeaderships.java",
-                "failover/packages/PackageProblems.java",
-                "monitoring/registry/ServiceSection.java",
-                "monitoring/registry/ReachabilityProblems.java",
-                "node/NodeAssembly.java")) {
-            for (String piece : messages(Files.readString(CORE.resolve(source)))) {
-                pieces++;
-                if (!text.contains(piece)) {
-                    missing.add(source + ": " + piece);
-                }
-            }
-        }
-
-        assertEquals(List.of(), missing, "explain in docs/troubleshooting.md what it means and what to do");
-        assertTrue(pieces > 15, "only " + pieces + " pieces of text were found: this test reads the wrong files");
+    void troubleshootingHasOneHeadingForEachCode() throws IOException {
+        assertEquals(
+                Stream.of(ProblemCode.values())
+                        .map(code -> "### " + code.word())
+                        .sorted()
+                        .toList(),
+                Files.readAllLines(DOCS.resolve("troubleshooting.md")).stream()
+                        .filter(line -> line.startsWith("### "))
+                        .sorted()
+                        .toList());
     }
 
     /**
@@ -115,47 +95,6 @@ class PageContentTest {
             return value.contains("  #") ? Optional.of(key + " has a comment in its value") : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(key + ": " + e.getMessage());
-        }
-    }
-
-    /** Returns the constant parts of the third argument of each {@code new Problem(…)}, which is the message. */
-    private static List<String> messages(String source) {
-        List<String> pieces = new ArrayList<>();
-        String call = "new Problem(";
-        for (int at = source.indexOf(call); at >= 0; at = source.indexOf(call, at + 1)) {
-            List<String> arguments = arguments(source, at + call.length());
-            var literals = LITERAL.matcher(arguments.size() < 3 ? "" : arguments.get(2));
-            while (literals.find()) {
-                String piece = literals.group(1).strip();
-                if (piece.length() >= MIN_LENGTH && !piece.contains("%")) {
-                    pieces.add(piece);
-                }
-            }
-        }
-        return pieces;
-    }
-
-    /** Splits the arguments of one call. Commas of nested calls and in strings do not count. */
-    private static List<String> arguments(String source, int from) {
-        List<String> arguments = new ArrayList<>();
-        int depth = 0;
-        boolean quoted = false;
-        int begin = from;
-        for (int at = from; ; at++) {
-            char c = source.charAt(at);
-            if (c == '"' && source.charAt(at - 1) != '\\') {
-                quoted = !quoted;
-            } else if (!quoted && c == '(') {
-                depth++;
-            } else if (!quoted && (c == ',' || c == ')') && depth == 0) {
-                arguments.add(source.substring(begin, at));
-                begin = at + 1;
-                if (c == ')') {
-                    return arguments;
-                }
-            } else if (!quoted && c == ')') {
-                depth--;
-            }
         }
     }
 }

@@ -3,7 +3,6 @@ package io.arewealive.standalone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.node.Wording;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -40,18 +39,15 @@ class PrintedCommandsTest {
                 new CommandFixture(home).shell(OutputStream.nullOutputStream(), OutputStream.nullOutputStream()));
         for (String module :
                 List.of("awa-api", "awa-core", "awa-jmx", "awa-snmp", "awa-standalone", "integrations/awa-http")) {
-            texts.addAll(
-                    SourceTexts.below(Path.of("..", module, "src/main/java"), file -> !file.endsWith("Wording.java")));
+            texts.addAll(SourceTexts.below(
+                    Path.of("..", module, "src/main/java"), file -> !file.equals("SharedTexts.java")));
         }
     }
 
     @Test
     void everyCommandExistsWithItsOptions() {
-        List<String> commands = Stream.concat(
-                        texts.stream(), texts.stream().map(Wording.SERVICE_COMMANDS.translation()))
-                .flatMap(PrintedCommandsTest::commands)
-                .distinct()
-                .toList();
+        List<String> commands =
+                texts.stream().flatMap(PrintedCommandsTest::commands).distinct().toList();
 
         assertEquals(
                 List.of(),
@@ -59,20 +55,18 @@ class PrintedCommandsTest {
         assertTrue(commands.size() > 100, "only " + commands.size() + " commands were found");
     }
 
+    /** Otherwise an application or the systemd service would be told to use a command that it does not have. */
     @Test
-    void nodeOfTheSystemdServiceDoesNotSuggestOptionsOfAwaServer() throws IOException {
-        // The excluded files belong to awa init, or describe a start without a mode, for which the launcher has its own
-        // message.
-        List<String> messages = SourceTexts.below(
-                Path.of("../awa-core/src/main/java"), file -> !file.matches("(\\w*Wording|Init\\w*|StartMode)\\.java"));
-        Pattern unfit = Pattern.compile("awa server|--(join|name|first)\\b|awa\\.node\\.replace=");
+    void coreNamesCommandsOnlyInRemedies() throws IOException {
+        // The excluded files belong to commands, describe settings, or have the texts that SharedTexts adapts.
+        String excluded =
+                "(\\w*Remedies|SharedTexts|\\w*Keys|Init\\w*|NodePart|KeyRotation|JoinClient|KvState|NodeTableState|StaleVoters)\\.java";
+        Pattern command = Pattern.compile("\\bawa (?!init|recover|driver|X)[a-z]|--(join|name|first|replace)\\b");
 
-        assertTrue(messages.stream().filter(unfit.asPredicate()).count() > 10);
         assertEquals(
                 List.of(),
-                messages.stream()
-                        .map(Wording.SERVICE_COMMANDS.translation())
-                        .filter(unfit.asPredicate())
+                SourceTexts.below(Path.of("../awa-core/src/main/java"), file -> !file.matches(excluded)).stream()
+                        .filter(command.asPredicate())
                         .toList());
     }
 

@@ -82,7 +82,7 @@ class RecordedInterfaceTest {
     void keepsSettingsAndDefaults() throws IOException {
         RecordedInterface.check(
                 "settings",
-                Catalogue.all().stream()
+                Catalogue.withFormerNames()
                         .map(each -> each.name() + "=" + each.defaultText().orElse(""))
                         .collect(Collectors.toCollection(TreeSet::new)));
     }

@@ -39,12 +39,12 @@ class ReferencePagesTest {
     private static final List<Map.Entry<String, String>> TOPICS = List.of(
             Map.entry(
                     "Node",
-                    "node bind data first join bootstrap discovery expected-instances witness store log config"),
+                    "node bind data first join bootstrap discovery expected-instances tie-breaker store log config"),
             Map.entry("Cluster", "cluster profile liveness lease voters notify kv changes events snapshot"),
             Map.entry("Security", "security"),
             Map.entry("Backups", "backup"),
-            Map.entry("Leaderships, hooks and packages", "master guard drivers packages"),
-            Map.entry("Services and machines", "heartbeat services instances workers"),
+            Map.entry("Leaderships, hooks and packages", "master guard hooks packages"),
+            Map.entry("Services and machines", "heartbeat services machines workers"),
             Map.entry("Checks and programs", "checks exec"),
             Map.entry("HTTP", "http"),
             Map.entry("JMX", "jmx"),

@@ -1,7 +1,7 @@
 package io.arewealive.testkit.fake;
 
 import io.arewealive.Awa;
-import io.arewealive.face.FaceContext;
+import io.arewealive.spi.ExtensionContext;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What a node gives to a management interface: settings, and resources such as the MBean server of the application. */
-public class FakeContext implements FaceContext {
+public class FakeContext implements ExtensionContext {
 
     public final Map<String, String> settings = new HashMap<>();
     public final Map<Class<?>, Object> resources = new HashMap<>();
@@ -56,8 +56,7 @@ public class FakeContext implements FaceContext {
     }
 
     @Override
-    @Deprecated
-    public void tell(List<Problem> problems) {
+    public void reportProblems(List<Problem> problems) {
         reportedProblems.addAll(problems);
     }
 }

@@ -5,6 +5,8 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.remedy.SharedTexts;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.NoReply;
 import io.arewealive.core.runtime.PendingCalls;
 import java.time.Duration;
@@ -15,7 +17,7 @@ import java.util.function.Consumer;
  *
  * @param author the author that is recorded with the commands
  */
-record CommandSubmitter(PendingCalls calls, Messages messages, String author) {
+record CommandSubmitter(PendingCalls calls, Wording wording, String author) {
 
     /** The author if the caller does not name one. */
     private static final String DEFAULT_AUTHOR = "operator";
@@ -23,13 +25,13 @@ record CommandSubmitter(PendingCalls calls, Messages messages, String author) {
     static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
-    CommandSubmitter(PendingCalls calls, Messages messages) {
-        this(calls, messages, DEFAULT_AUTHOR);
+    CommandSubmitter(PendingCalls calls, Wording wording) {
+        this(calls, wording, DEFAULT_AUTHOR);
     }
 
     /** Returns a submitter for another author. */
     CommandSubmitter by(String whom) {
-        return new CommandSubmitter(calls, messages, Cluster.requireAuthor(whom));
+        return new CommandSubmitter(calls, wording, Cluster.requireAuthor(whom));
     }
 
     CommandId newCommandId() {
@@ -42,11 +44,21 @@ record CommandSubmitter(PendingCalls calls, Messages messages, String author) {
      */
     Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
-        return messages.in(calls.ask(
+        return inOwnWording(calls.ask(
                 Outcome.class,
                 timeout,
                 token -> new Input.Submit(token, id, author, command, timeout.toNanos()),
                 noReply -> outcomeOf(id, noReply)));
+    }
+
+    private Outcome inOwnWording(Outcome outcome) {
+        return outcome instanceof Outcome.Refused refused
+                ? new Outcome.Refused(
+                        refused.commandId(),
+                        refused.reason(),
+                        refused.revision(),
+                        SharedTexts.in(wording.style(), refused.message()))
+                : outcome;
     }
 
     private static Outcome outcomeOf(CommandId id, NoReply noReply) {
@@ -67,7 +79,7 @@ record CommandSubmitter(PendingCalls calls, Messages messages, String author) {
                 Outcome.class,
                 token -> new Input.Submit(token, id, author, command, timeout.toNanos()),
                 noReply -> outcomeOf(id, noReply),
-                outcome -> then.accept(messages.in(outcome)));
+                outcome -> then.accept(inOwnWording(outcome)));
     }
 
     static void requireTimeout(Duration timeout) {

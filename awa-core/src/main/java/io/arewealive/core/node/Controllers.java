@@ -45,7 +45,7 @@ final class Controllers {
     private final ControllerContext context;
     private final NodeExec exec;
     private final LeadershipController leaderships;
-    private final CoreMonitoring monitoring;
+    private final CoreMonitoring.Registries monitoring;
     private final ServiceMonitor services;
     private final ActionExecutor executor;
     private final UnservedPackages unservedPackages;
@@ -85,7 +85,7 @@ final class Controllers {
         this.executor = closing.add(new ActionExecutor(threads, services::find, context));
         var workers = new Workers(leaderships, context, resources.events());
         WorkerSettings.of(config).forEach(worker -> workers.add(worker.name(), new ProgramWorker(worker, exec)));
-        this.monitoring = new CoreMonitoring(services, workers, probeTypes);
+        this.monitoring = new CoreMonitoring.Registries(services, workers, probeTypes);
     }
 
     private CheckService checks(
@@ -114,7 +114,7 @@ final class Controllers {
         return leaderships;
     }
 
-    CoreMonitoring monitoring() {
+    CoreMonitoring.Registries monitoring() {
         return monitoring;
     }
 

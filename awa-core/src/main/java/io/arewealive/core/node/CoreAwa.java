@@ -4,7 +4,10 @@ import io.arewealive.Awa;
 import io.arewealive.StartException;
 import io.arewealive.ask.Questions;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.monitoring.command.CommandDispatcher;
 import io.arewealive.core.network.requests.NodeRequests;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.publish.EventBus;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.event.AwaListener;
@@ -26,7 +29,8 @@ final class CoreAwa extends CoreCluster implements Awa {
     private final CoreMonitoring monitoring;
     private final NodeRequests requests;
     private final EventBus bus;
-    private final Messages messages;
+    private final Wording wording;
+    private final CommandDispatcher.KeyOperations keys;
     private final Supplier<LocalState> localState;
     private final boolean failFast;
     private final Runnable closing;
@@ -35,7 +39,7 @@ final class CoreAwa extends CoreCluster implements Awa {
             Sources sources,
             CommandSubmitter commands,
             Failover failover,
-            CoreMonitoring monitoring,
+            CoreMonitoring.Registries registries,
             NodeRequests requests,
             EventBus bus,
             Supplier<LocalState> localState,
@@ -44,10 +48,11 @@ final class CoreAwa extends CoreCluster implements Awa {
         super(sources, commands, false);
         this.snapshots = sources.snapshots();
         this.failover = failover;
-        this.monitoring = monitoring;
+        this.monitoring = new CoreMonitoring(registries, operations(), commands.wording());
         this.requests = requests;
         this.bus = bus;
-        this.messages = commands.messages();
+        this.wording = commands.wording();
+        this.keys = sources.dispatch().keys();
         this.localState = localState;
         this.failFast = failFast;
         this.closing = closing;
@@ -81,6 +86,15 @@ final class CoreAwa extends CoreCluster implements Awa {
     }
 
     @Override
+    public String renewKeys() throws InterruptedException {
+        try {
+            return keys.renew();
+        } catch (RejectedException e) {
+            throw new IllegalStateException(e.describe(wording), e);
+        }
+    }
+
+    @Override
     public void addListener(AwaListener listener, Set<EventStream> streams) {
         bus.add(listener, streams);
     }
@@ -103,7 +117,7 @@ final class CoreAwa extends CoreCluster implements Awa {
 
     @Override
     public Optional<String> refusal() {
-        return snapshots.latest().refusal().map(messages.wording());
+        return snapshots.latest().refusal();
     }
 
     private static boolean isRefused(NodeSnapshot snapshot) {

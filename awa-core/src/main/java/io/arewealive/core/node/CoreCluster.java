@@ -6,6 +6,8 @@ import io.arewealive.config.Settings;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.monitoring.check.CheckService;
 import io.arewealive.core.monitoring.command.CommandDispatcher;
+import io.arewealive.core.monitoring.operation.OperationContext;
+import io.arewealive.core.records.RecordUpdates;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.event.Events;
 import io.arewealive.exec.Exec;
@@ -123,13 +125,15 @@ class CoreCluster implements Cluster {
 
     @Override
     public final String command(String json) {
-        return new CommandDispatcher(
-                        sources.dispatch(),
-                        settings(),
-                        command -> commands.submit(commands.newCommandId(), command, WRITE_TIMEOUT),
-                        commands.author(),
-                        commands.messages().wording())
-                .answer(json);
+        return new CommandDispatcher(sources.dispatch(), settings(), operations(), commands.wording()).answer(json);
+    }
+
+    /** Returns what operations on services, actions and checks need. */
+    final OperationContext operations() {
+        CommandDispatcher.CommandContext node = sources.dispatch();
+        var updates = new RecordUpdates(
+                node.records(), command -> commands.submit(commands.newCommandId(), command, WRITE_TIMEOUT));
+        return new OperationContext(node.status(), updates, node.checks(), node.clock(), commands.author());
     }
 
     @Override

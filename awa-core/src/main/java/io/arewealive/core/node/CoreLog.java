@@ -66,10 +66,7 @@ final class CoreLog implements Log {
                     ? outcome
                     : new Outcome.Pending(
                             commandId,
-                            commands.messages()
-                                    .wording()
-                                    .apply(preference.pendingReason(
-                                            sources.snapshots().latest())));
+                            preference.pendingReason(sources.snapshots().latest(), commands.wording()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Outcome.Pending(commandId, "the caller was interrupted before the leader changed the voters");

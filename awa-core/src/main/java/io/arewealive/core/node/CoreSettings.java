@@ -35,7 +35,9 @@ record CoreSettings(EffectiveSettings from, CommandSubmitter commands) implement
         Optional<String> refusal = (isShared
                         ? from.shared().refusal(key, value)
                         : ClusterSettings.refusal(from.clusterWide(), key, value))
-                .or(() -> HeapCheck.ofProcess().refusal(Map.of(key, value)).map(why -> key + ": " + why));
+                .or(() -> HeapCheck.ofProcess()
+                        .refusal(Map.of(key, value), commands.wording())
+                        .map(why -> key + ": " + why));
         if (refusal.isPresent()) {
             return new Outcome.Refused(commandId, Refusal.INVALID, refusal.get());
         }

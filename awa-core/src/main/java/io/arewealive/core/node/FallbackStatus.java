@@ -10,6 +10,7 @@ import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Node;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.util.List;
@@ -56,6 +57,7 @@ final class FallbackStatus {
         ClusterStatus s = last.status();
         boolean tooNew = failure instanceof TooNewException;
         var problem = new Problem(
+                ProblemCode.NODE_FAILED,
                 Severity.CRITICAL,
                 s.viewer(),
                 tooNew

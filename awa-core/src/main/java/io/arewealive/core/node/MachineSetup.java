@@ -13,6 +13,7 @@ import io.arewealive.core.settings.HostPort;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.RemedyStyle;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +25,7 @@ import java.util.Optional;
  * @param isKeyed whether the node authenticates itself to other nodes with keys
  * @param hasHostChannel whether the node uses a channel of the application, which reports no connections
  */
-record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel) {
+record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, RemedyStyle remedyStyle) {
 
     /** Returns the node table entry that this node announces. */
     Node self(NodeId id, int port) {
@@ -50,6 +51,7 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel) {
                         .map(path -> path.toAbsolutePath().normalize().toString())
                         .orElse(""),
                 security(),
+                remedyStyle,
                 data.identity().starts(),
                 config.start().join().stream().map(HostPort::toString).toList(),
                 new NodeSetup.Arrival(

@@ -8,14 +8,18 @@ import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.settings.AwaConfig;
-import io.arewealive.core.settings.FaceRules;
+import io.arewealive.core.settings.ExtensionRules;
+import io.arewealive.core.settings.Extensions;
 import io.arewealive.core.settings.SharedSettings;
-import io.arewealive.face.Face;
 import io.arewealive.face.FaceContext;
 import io.arewealive.face.ServerTls;
 import io.arewealive.show.FailureText;
+import io.arewealive.spi.ExtensionContext;
+import io.arewealive.spi.NodeExtension;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -33,8 +36,8 @@ final class ManagementInterfaces implements AutoCloseable {
 
     private static final AsyncLogger LOG = AsyncLogger.of(ManagementInterfaces.class);
 
-    private final Map<Face, Context> contexts = new LinkedHashMap<>();
-    private final Map<Face, AutoCloseable> opened = new LinkedHashMap<>();
+    private final Map<NodeExtension, Context> contexts = new LinkedHashMap<>();
+    private final Map<NodeExtension, AutoCloseable> opened = new LinkedHashMap<>();
     private final StatusAssembler statusAssembler;
     private final Threads threads;
 
@@ -43,6 +46,7 @@ final class ManagementInterfaces implements AutoCloseable {
         this.threads = threads;
     }
 
+    @SuppressWarnings("deprecation") // it also serves extensions of the former type
     private record Context(
             String interfaceName,
             Awa awa,
@@ -51,7 +55,7 @@ final class ManagementInterfaces implements AutoCloseable {
             Optional<ServerTls> tls,
             StatusAssembler statusAssembler,
             Threads threads)
-            implements FaceContext {
+            implements ExtensionContext, FaceContext {
 
         Context with(AwaConfig changed) {
             return new Context(interfaceName, awa, changed, plan, tls, statusAssembler, threads);
@@ -78,9 +82,14 @@ final class ManagementInterfaces implements AutoCloseable {
         }
 
         @Override
+        public void reportProblems(List<Problem> problems) {
+            statusAssembler.setProblems(interfaceName, problems);
+        }
+
+        @Override
         @Deprecated
         public void tell(List<Problem> problems) {
-            statusAssembler.setProblems(interfaceName, problems);
+            reportProblems(problems);
         }
 
         @Override
@@ -90,11 +99,11 @@ final class ManagementInterfaces implements AutoCloseable {
     }
 
     synchronized void open(Awa awa, AwaConfig config, AwaProvider.Plan plan, Optional<ServerTls> tls) {
-        for (Face face : ServiceLoader.load(Face.class, ManagementInterfaces.class.getClassLoader())) {
-            var context = new Context(nameOf(face), awa, config, plan, tls, statusAssembler, threads);
-            contexts.put(face, context);
-            if (config.isEnabled(face)) {
-                open(face, context);
+        for (NodeExtension extension : Extensions.load()) {
+            var context = new Context(Extensions.typeOf(extension), awa, config, plan, tls, statusAssembler, threads);
+            contexts.put(extension, context);
+            if (config.isEnabled(extension)) {
+                open(extension, context);
             }
         }
     }
@@ -104,45 +113,48 @@ final class ManagementInterfaces implements AutoCloseable {
         AwaConfig config = shared.apply(cluster);
         List<String> problems = new ArrayList<>();
         shared.problems(cluster).forEach(problem -> problems.add(problem.toString()));
-        contexts.replaceAll((face, context) -> {
-            if (settingsOf(face, config).equals(settingsOf(face, context.config()))) {
+        contexts.replaceAll((extension, context) -> {
+            if (settingsOf(extension, config).equals(settingsOf(extension, context.config()))) {
                 return context;
             }
-            List<ConfigProblem> invalid = config.isEnabled(face) ? face.check(new FaceRules(config)) : List.of();
+            List<ConfigProblem> invalid =
+                    config.isEnabled(extension) ? extension.check(new ExtensionRules(config)) : List.of();
             invalid.forEach(problem -> problems.add(problem.toString()));
-            return invalid.isEmpty() ? reopen(face, context, context.with(config), problems) : context;
+            return invalid.isEmpty() ? reopen(extension, context, context.with(config), problems) : context;
         });
         statusAssembler.setProblems(
                 SharedSettings.class.getName(),
                 problems.stream()
                         .map(problem -> new Problem(
+                                ProblemCode.SETTINGS_NOT_APPLIED,
                                 Severity.WARNING,
                                 threads.node(),
                                 "settings of the cluster are not in effect on this node: " + problem,
-                                "complete or correct them with awa config set"))
+                                "complete or correct them with "
+                                        + statusAssembler.wording().name(Remedies.changeSettings())))
                         .toList());
     }
 
-    private static Map<String, Optional<String>> settingsOf(Face face, AwaConfig config) {
+    private static Map<String, Optional<String>> settingsOf(NodeExtension extension, AwaConfig config) {
         return config.settings().stream()
                 .map(Setting::key)
-                .filter(key -> key.startsWith("awa." + face.name() + "."))
+                .filter(key -> key.startsWith("awa." + extension.name() + "."))
                 .collect(Collectors.toMap(key -> key, config::setting));
     }
 
     /** Returns the context with which the interface is open afterwards. */
-    private Context reopen(Face face, Context previous, Context next, List<String> problems) {
+    private Context reopen(NodeExtension extension, Context previous, Context next, List<String> problems) {
         for (Context context : List.of(next, previous)) {
-            close(face);
-            statusAssembler.setProblems(nameOf(face), List.of());
+            close(extension);
+            statusAssembler.setProblems(Extensions.typeOf(extension), List.of());
             try {
-                if (context.config().isEnabled(face)) {
-                    opened.put(face, face.open(context));
+                if (context.config().isEnabled(extension)) {
+                    opened.put(extension, extension.open(context));
                 }
                 return context;
             } catch (RuntimeException e) {
-                LOG.warn("the management interface {} cannot be opened", face.name(), e);
-                problems.add(face.name() + " cannot be opened: " + FailureText.of(e));
+                LOG.warn("the management interface {} cannot be opened", extension.name(), e);
+                problems.add(extension.name() + " cannot be opened: " + FailureText.of(e));
             }
         }
         return previous;
@@ -152,53 +164,49 @@ final class ManagementInterfaces implements AutoCloseable {
      * Opens a management interface. A {@link StartException} or {@link ConfigException} prevents the start of the node; other failures are
      * reported in the status.
      */
-    synchronized void open(Face face, FaceContext context) {
+    synchronized void open(NodeExtension extension, ExtensionContext context) {
         try {
-            opened.put(face, face.open(context));
+            opened.put(extension, extension.open(context));
         } catch (StartException | ConfigException e) {
             close();
             throw e;
         } catch (RuntimeException | LinkageError e) {
-            LOG.error("the management interface {} cannot be opened and is skipped", face.name(), e);
+            LOG.error("the management interface {} cannot be opened and is skipped", extension.name(), e);
             statusAssembler.setProblems(
-                    nameOf(face),
+                    Extensions.typeOf(extension),
                     List.of(new Problem(
+                            ProblemCode.INTERFACE_FAILED,
                             Severity.WARNING,
-                            face.name(),
+                            extension.name(),
                             "this management interface cannot be opened and is skipped: " + e,
-                            "see the log for the cause, correct awa." + face.name()
+                            "see the log for the cause, correct awa." + extension.name()
                                     + ".* or the class path, and restart this node; to disable the interface, set awa."
-                                    + face.name()
+                                    + extension.name()
                                     + ".enabled=false")));
         }
-    }
-
-    /** Returns a unique name: the launcher's JMX port and the MBeans are both called jmx, but report their own problems. */
-    private static String nameOf(Face face) {
-        return face.getClass().getName();
     }
 
     /** Closes the interfaces that do not stay open while the node stops. */
     synchronized void closeBeforeStop() {
         contexts.clear(); // nothing is reopened from now on
-        closeInReverseOrder(face -> !face.staysOpenWhileStopping());
+        closeInReverseOrder(extension -> !extension.staysOpenWhileStopping());
     }
 
     @Override
     public synchronized void close() {
         closeBeforeStop();
-        closeInReverseOrder(face -> true);
+        closeInReverseOrder(extension -> true);
     }
 
-    private void closeInReverseOrder(Predicate<Face> selected) {
-        List<Face> faces = new ArrayList<>(opened.keySet());
-        Collections.reverse(faces);
-        faces.stream().filter(selected).forEach(this::close);
+    private void closeInReverseOrder(Predicate<NodeExtension> selected) {
+        List<NodeExtension> extensions = new ArrayList<>(opened.keySet());
+        Collections.reverse(extensions);
+        extensions.stream().filter(selected).forEach(this::close);
     }
 
-    private void close(Face face) {
+    private void close(NodeExtension extension) {
         try {
-            AutoCloseable open = opened.remove(face);
+            AutoCloseable open = opened.remove(extension);
             if (open != null) {
                 open.close();
             }

@@ -34,6 +34,7 @@ import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramRunner;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.records.ReplicatedRecords;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.DiscoveryCaller;
 import io.arewealive.core.runtime.EffectDispatcher;
 import io.arewealive.core.runtime.KnownNodesWriter;
@@ -57,6 +58,7 @@ import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.core.settings.HostPort;
 import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
+import io.arewealive.core.storage.log.DamagedException;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.log.Disk;
 import io.arewealive.core.storage.log.FileLog;
@@ -68,6 +70,7 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.RemedyStyle;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -104,7 +107,7 @@ final class NodeAssembly {
 
     private final AwaProvider.Plan plan;
     private final AwaConfig config;
-    private final Messages messages;
+    private final Wording wording;
     private final CloseSequence closeSequence = new CloseSequence();
     private final Lifecycle lifecycle = new Lifecycle();
     private final Mailbox mailbox = new Mailbox();
@@ -145,7 +148,8 @@ final class NodeAssembly {
         this.channelOptions = channelOptions;
         this.onChannel = onChannel;
         this.plan = plan;
-        this.messages = Messages.of(plan);
+        this.wording = Wording.of(plan.resource(RemedyStyle.class)
+                .orElse(plan.standalone() ? RemedyStyle.COMMANDS : RemedyStyle.JAVA_CALLS));
         this.config = config;
         this.wallClock = plan.resource(InstantSource.class).orElse(InstantSource.system());
         this.clock = () -> new Now(System.nanoTime(), wallClock.millis());
@@ -163,8 +167,8 @@ final class NodeAssembly {
             return assemble();
         } catch (RuntimeException | Error e) {
             closeSequence.run();
-            if (e instanceof StartException failure) {
-                throw messages.in(failure);
+            if (e instanceof StartException failure && failure.getCause() instanceof DamagedException damage) {
+                throw new StartException(failure.reason(), damage.describe(wording), damage);
             }
             throw e;
         } finally {
@@ -179,12 +183,12 @@ final class NodeAssembly {
         keys = keySource.openFile();
         var storage = new Storage(config, plan, wallClock);
         if (config.place().directory().map(DataDirectory::isNew).orElse(true)) {
-            HeapCheck.ofProcess().requireRoomFor(config);
+            HeapCheck.ofProcess().requireRoomFor(config, wording);
         }
         config.place()
                 .directory()
                 .filter(DataDirectory::isNew)
-                .ifPresent(unused -> StartMode.requireStartMode(plan, config));
+                .ifPresent(unused -> StartMode.requireStartMode(plan, config, wording));
         DataDirectory data = new DataOpener(config, disks)
                 .open(storage.discoveryTable()
                         .map(table -> new DatabaseCheck(threads, config, table, plan.failFast())));
@@ -193,10 +197,10 @@ final class NodeAssembly {
             keys = storage.discoveryTable().map(table -> keySource.openDatabase(table, data.path(), closeSequence));
         }
         var machineSetup =
-                new MachineSetup(config, keys.isPresent(), HostChannels.of(plan).isPresent());
+                new MachineSetup(config, keys.isPresent(), HostChannels.of(plan).isPresent(), wording.style());
         FileLog log = data.openLog(LogOptions.standard(), System::nanoTime);
         var startMode = new StartMode(plan, config, data, System::nanoTime, wallClock::millis);
-        Optional<UUID> cluster = startMode.cluster();
+        Optional<UUID> cluster = startMode.cluster(wording);
         Channel channel;
         try {
             channel = new PortSelection(config, data.path())
@@ -224,7 +228,7 @@ final class NodeAssembly {
                 this::published);
         var history = new KeyHistory();
         var records = new ReplicatedRecords(() -> snapshots.latest().keys().view(), history);
-        var statusAssembler = new StatusAssembler(snapshots, records, threads, wallClock::instant, messages);
+        var statusAssembler = new StatusAssembler(snapshots, records, threads, wallClock::instant, wording.style());
         receiver.setStatusSupplier(() -> Optional.of(statusAssembler.status())
                 .filter(status -> !status.nodes().isEmpty())
                 .map(StatusCodec::encode));
@@ -259,8 +263,7 @@ final class NodeAssembly {
                 history,
                 reachabilityCheck,
                 ask -> tieBreaker.ifPresent(given -> given.ask(ask)),
-                query -> discovery.ifPresent(given -> given.ask(query)),
-                messages.wording());
+                query -> discovery.ifPresent(given -> given.ask(query)));
         var loop = closeSequence.add(new NodeLoop(
                 threads, machine, mailbox, dispatcher, clock, failure -> loopFailed(failure, snapshots, channel)));
         var managementInterfaces = closeSequence.add(new ManagementInterfaces(statusAssembler, threads));
@@ -276,7 +279,7 @@ final class NodeAssembly {
         loop.start();
 
         LongSupplier nanos = () -> clock.get().nanos();
-        var commands = new CommandSubmitter(calls, messages);
+        var commands = new CommandSubmitter(calls, wording);
         Optional<CrashNotifier> guard = guard();
         var exec = new NodeExec(
                 threads, ExecSettings.of(config), closeSequence.add(new ProgramRunner(threads, nanos)), wallClock);

@@ -45,7 +45,7 @@ record RecordChanges(
             return updates.apply(current -> request.change(current, status.get(), clock.get()))
                     .orElseThrow();
         } catch (RejectedException e) {
-            return new Outcome.Refused(commandId, Refusal.INVALID, String.valueOf(e.getMessage()));
+            return new Outcome.Refused(commandId, Refusal.INVALID, e.describe(commands.wording()));
         }
     }
 }

@@ -16,6 +16,8 @@ import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.failover.jobs.LastRecovery;
 import io.arewealive.core.network.Channel;
+import io.arewealive.core.remedy.StartRemedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.LogWriter;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.storage.log.DataDirectory;
@@ -56,7 +58,7 @@ final class StartMode {
     }
 
     /** Returns the cluster of this node; empty if it has neither bootstrapped nor joined one yet. */
-    Optional<UUID> cluster() {
+    Optional<UUID> cluster(Wording wording) {
         Optional<UUID> known = data.identity().clusterId();
         if (known.isPresent() && config.start().first()) {
             LOG.info(
@@ -66,13 +68,13 @@ final class StartMode {
                     known.get());
         }
         if (known.isEmpty()) {
-            requireStartMode(plan, config);
+            requireStartMode(plan, config, wording);
         }
         return known;
     }
 
     /** Verifies that an empty node is configured to bootstrap or join a cluster. Called before anything is written to the disk. */
-    static void requireStartMode(AwaProvider.Plan plan, AwaConfig config) {
+    static void requireStartMode(AwaProvider.Plan plan, AwaConfig config, Wording wording) {
         boolean isConfigured = config.start().first()
                 || !config.start().join().isEmpty()
                 || config.start().discovery().database();
@@ -80,9 +82,7 @@ final class StartMode {
             throw new StartException(
                     Reason.NO_START_GIVEN,
                     "the data directory is empty and no start mode is configured: "
-                            + (plan.standalone()
-                                    ? "set awa.first=true (--first) on the first node of a new cluster, or awa.join=HOST:PORT (--join) to join one"
-                                    : "call database(dataSource) on all instances, or first() on one (awa.first=true) and join(address) on the others (awa.join)"));
+                            + wording.name(StartRemedies.chooseStartMode()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.failover.jobs.JobProblems;
 import io.arewealive.core.failover.jobs.JobSection;
 import io.arewealive.core.failover.leadership.LeadershipView;
@@ -10,9 +11,13 @@ import io.arewealive.core.failover.packages.ColocatedPackages;
 import io.arewealive.core.failover.packages.PackageProblems;
 import io.arewealive.core.failover.packages.PackageSection;
 import io.arewealive.core.monitoring.handler.WorkerProgress;
+import io.arewealive.core.monitoring.registry.ServiceProblems;
 import io.arewealive.core.monitoring.registry.ServiceSection;
+import io.arewealive.core.monitoring.registry.UnreadableRecords;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.ReplicatedRecords;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.failover.DriverStatus;
@@ -21,6 +26,8 @@ import io.arewealive.failover.PackageStatus;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.RemedyStyle;
 import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
@@ -42,7 +49,7 @@ final class StatusAssembler {
 
     private final SnapshotHolder snapshots;
     private final Threads threads;
-    private final Messages messages;
+    private final RemedyStyle style;
     private final ReplicatedRecords records;
     private final ServiceSection services;
     private final Supplier<Instant> wall;
@@ -65,8 +72,8 @@ final class StatusAssembler {
             ReplicatedRecords records,
             Threads threads,
             Supplier<Instant> wall,
-            Messages messages) {
-        this.messages = messages;
+            RemedyStyle style) {
+        this.style = style;
         this.snapshots = snapshots;
         this.records = records;
         this.threads = threads;
@@ -107,6 +114,7 @@ final class StatusAssembler {
 
     private static Problem outdated(String viewer, Duration age) {
         return new Problem(
+                ProblemCode.STATUS_OUTDATED,
                 Severity.CRITICAL,
                 viewer,
                 "this status is " + age.toSeconds() + " s old: " + viewer
@@ -114,18 +122,22 @@ final class StatusAssembler {
                 "check the end of its log and the load of its host; restart it if it does not recover by itself");
     }
 
-    private static Problem tooLarge(String viewer, String why) {
+    private static Problem tooLarge(String viewer, String why, Wording wording) {
         return new Problem(
+                ProblemCode.HEAP_TOO_SMALL,
                 Severity.WARNING,
                 viewer,
                 "the key-value store may grow larger than this node's heap can hold: awa.kv.max-bytes " + why,
-                "reduce it with awa config set awa.kv.max-bytes, or increase the heap at the next start of " + viewer);
+                "reduce it with " + wording.name(Remedies.changeSetting(ReplicatedSettings.KV_BYTES))
+                        + ", or increase the heap at the next start of " + viewer);
     }
 
     @SuppressWarnings("ReferenceEquality") // identity is sufficient, and comparing two statuses is slow
     private ClusterStatus assemble(ClusterStatus status, List<Problem> added) {
         byInterface.values().forEach(added::addAll);
-        heap.refusal(snapshots.latest().settings()).ifPresent(why -> added.add(tooLarge(status.viewer(), why)));
+        Wording wording = wording(status);
+        heap.refusal(snapshots.latest().settings(), wording)
+                .ifPresent(why -> added.add(tooLarge(status.viewer(), why, wording)));
         added.addAll(threads.problems());
         RecordSnapshot now = records.snapshot();
         List<LeadershipStatus> leaderships =
@@ -140,7 +152,7 @@ final class StatusAssembler {
                 .with(Section.LEADERSHIPS, leaderships)
                 .with(Section.DRIVERS, driverStatuses)
                 .with(Section.PACKAGES, packages);
-        if (added.isEmpty() && status.problems().isEmpty() && sections.equals(status.sections())) {
+        if (added.isEmpty() && sections.equals(status.sections())) {
             return status;
         }
         AssembledStatus former = last;
@@ -155,6 +167,15 @@ final class StatusAssembler {
         return shown;
     }
 
+    /** Returns the wording for problems that stay as they are while the quorum comes and goes. */
+    Wording wording() {
+        return Wording.of(style);
+    }
+
+    private Wording wording(ClusterStatus status) {
+        return new Wording(style, status.quorum());
+    }
+
     /** Returns one part of the status. If that fails, it adds a critical problem, because the part may have contained one. */
     private <T> T part(String name, T fallback, List<Problem> added, Supplier<T> source) {
         try {
@@ -162,6 +183,7 @@ final class StatusAssembler {
         } catch (RuntimeException e) {
             threads.failed("the status of " + name, e);
             added.add(new Problem(
+                    ProblemCode.STATUS_INCOMPLETE,
                     Severity.CRITICAL,
                     threads.node(),
                     "the status of " + name + " is unknown: " + e,
@@ -170,10 +192,10 @@ final class StatusAssembler {
         }
     }
 
-    private static List<LeadershipStatus> leaderships(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
+    private List<LeadershipStatus> leaderships(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
         List<LeadershipStatus> leaderships = ColocatedPackages.next(
                 now, LeadershipView.of(now, status.quorum()).withNext(status));
-        added.addAll(VacantLeaderships.problems(status, leaderships, PackageSection::isOfPackage));
+        added.addAll(VacantLeaderships.problems(status, leaderships, PackageSection::isOfPackage, wording(status)));
         return leaderships;
     }
 
@@ -185,28 +207,29 @@ final class StatusAssembler {
 
     private JobSection jobs(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
         JobSection jobs = JobSection.of(now, status, wall.get().plusMillis(MajorityClock.offsetMillis(status)));
-        added.addAll(JobProblems.of(jobs.jobs(), now, scheduleConflicts.get()));
+        added.addAll(JobProblems.of(jobs.jobs(), now, scheduleConflicts.get(), wording(status)));
         return jobs;
     }
 
-    private static List<PackageStatus> packages(
+    private List<PackageStatus> packages(
             RecordSnapshot now, List<LeadershipStatus> leaderships, ClusterStatus status, List<Problem> added) {
         List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
-        added.addAll(PackageProblems.of(packages, now, status));
+        added.addAll(PackageProblems.of(packages, now, status, wording(status)));
         return packages;
     }
 
     private Sections withServices(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
         Sections withServices = services.addTo(status.sections(), now, status);
-        added.addAll(services.problems(withServices, status.quorum()));
+        added.addAll(ServiceProblems.of(withServices, wall.get(), wording(status)));
         added.addAll(services.differences());
+        added.addAll(UnreadableRecords.of(now).problems(wording(status)));
         return withServices;
     }
 
     private ClusterStatus with(ClusterStatus status, List<Problem> added) {
         List<Problem> problems = new ArrayList<>(status.problems());
         problems.addAll(added);
-        problems.replaceAll(messages::in);
+
         problems.sort(Comparator.comparing(Problem::severity).reversed());
         return status.with(status.nodes(), problems);
     }

@@ -4,6 +4,7 @@ import io.arewealive.AwaProvider;
 import io.arewealive.core.runtime.StoreWriter;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
+import io.arewealive.core.settings.FormerNames;
 import io.arewealive.core.storage.database.StorePlace;
 import io.arewealive.core.storage.database.TableStore;
 import io.arewealive.core.storage.database.TableStores;
@@ -37,13 +38,15 @@ record Storage(AwaConfig config, AwaProvider.Plan plan, InstantSource wallClock)
     }
 
     private Optional<Supplier<TieBreaker>> configuredTieBreaker() {
-        return config.setting("awa.witness").<Supplier<TieBreaker>>map(place -> () -> {
+        return config.setting("awa.tie-breaker").<Supplier<TieBreaker>>map(place -> () -> {
             if (place.startsWith("file:")) {
                 return TieBreakers.in(Path.of(place.substring("file:".length())).toAbsolutePath());
             }
             return place.equals("datasource")
-                    ? TieBreakers.in(plan.dataSource("awa.witness").orElseThrow())
-                    : TieBreakers.in(place, config.setting("awa.witness.user"), config.setting("awa.witness.password"));
+                    ? TieBreakers.in(plan.dataSource(FormerNames.former("awa.tie-breaker"))
+                            .orElseThrow())
+                    : TieBreakers.in(
+                            place, config.setting("awa.tie-breaker.user"), config.setting("awa.tie-breaker.password"));
         });
     }
 

@@ -1,6 +1,8 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.log.LogMember;
 import io.arewealive.log.LogStatus;
 import io.arewealive.node.NodeId;
@@ -28,22 +30,22 @@ record VoterPreference(NodeId node, boolean wanted) {
     }
 
     /** Returns why the request is not fulfilled yet, as observed by this node, and what to do. */
-    String pendingReason(NodeSnapshot snapshot) {
+    String pendingReason(NodeSnapshot snapshot, Wording wording) {
         LogStatus log = snapshot.log().status();
         Optional<LogMember> member = member(log);
         if (member.isEmpty()) {
             return "it is no longer in the node table";
         }
         if (!log.quorum()) {
-            return "there is no quorum: awa status shows which nodes are missing";
+            return "there is no quorum: " + wording.name(Remedies.status()) + " shows which nodes are missing";
         }
         if (log.joint()) {
             return "another change of the voters is in progress";
         }
-        return wanted ? additionReason(member.get(), snapshot) : removalReason(member.get(), log);
+        return wanted ? additionReason(member.get(), snapshot, wording) : removalReason(member.get(), log, wording);
     }
 
-    private static String additionReason(LogMember member, NodeSnapshot snapshot) {
+    private static String additionReason(LogMember member, NodeSnapshot snapshot, Wording wording) {
         LogStatus log = snapshot.log().status();
         if (member.votes() != Votes.ADDED) {
             return "another operator has changed this since";
@@ -63,8 +65,9 @@ record VoterPreference(NodeId node, boolean wanted) {
         if (voters.size() >= snapshot.log().votersMax()
                 && voters.stream().allMatch(voter -> voter.votes() == Votes.ADDED)) {
             return "all " + snapshot.log().votersMax()
-                    + " voter slots (awa.voters.max) are taken by nodes that were also added by an operator; remove one of them (awa member remove),"
-                    + " or increase the number (awa config set awa.voters.max 5)";
+                    + " voter slots (awa.voters.max) are taken by nodes that were also added by an operator; remove one of them ("
+                    + wording.name(Remedies.removeVoter()) + "), or increase the number ("
+                    + wording.name(Remedies.changeSetting("awa.voters.max", "5")) + ")";
         }
         if (voters.size() < snapshot.log().votersMax()) {
             return "the number of voters must be odd, and only " + (voters.size() + 1)
@@ -73,7 +76,7 @@ record VoterPreference(NodeId node, boolean wanted) {
         return "the leader has not changed the voters yet";
     }
 
-    private static String removalReason(LogMember member, LogStatus log) {
+    private static String removalReason(LogMember member, LogStatus log, Wording wording) {
         if (member.votes() != Votes.REMOVED) {
             return "another operator has changed this since";
         }
@@ -84,6 +87,7 @@ record VoterPreference(NodeId node, boolean wanted) {
                         && other.state() == NodeState.ONLINE);
         return hasReplacement
                 ? "the leader has not changed the voters yet"
-                : "no other full node that may vote is online; start one, or allow one to vote (awa member add)";
+                : "no other full node that may vote is online; start one, or allow one to vote ("
+                        + wording.name(Remedies.addVoter()) + ")";
     }
 }

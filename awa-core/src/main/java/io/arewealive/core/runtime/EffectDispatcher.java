@@ -13,7 +13,6 @@ import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.status.Severity;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /** Passes the effects of the state machine to the components that execute them. Called only by the loop; never blocks. */
 public final class EffectDispatcher implements Consumer<Effect> {
@@ -22,7 +21,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
 
     private final String node;
     private final Threads threads;
-    private final UnaryOperator<String> wording;
+
     private final Channel channel;
     private final LogWriter log;
     private final StoreWriter store;
@@ -46,9 +45,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
             KeyHistory keys,
             ReachabilityCheck dialer,
             Consumer<Effect.QueryTieBreaker> witness,
-            Consumer<Effect.DatabaseQuery> discovery,
-            UnaryOperator<String> wording) {
-        this.wording = wording;
+            Consumer<Effect.DatabaseQuery> discovery) {
         this.node = threads.node();
         this.threads = threads;
         this.channel = channel;
@@ -157,8 +154,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
         }
     }
 
-    private void logEvent(Severity severity, String message) {
-        String text = wording.apply(message);
+    private void logEvent(Severity severity, String text) {
         switch (severity) {
             case INFO -> LOG.info("node={} {}", node, text);
             case WARNING -> LOG.warn("node={} {}", node, text);

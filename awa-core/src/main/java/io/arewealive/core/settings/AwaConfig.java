@@ -2,9 +2,9 @@ package io.arewealive.core.settings;
 
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
-import io.arewealive.face.Face;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Votes;
+import io.arewealive.spi.NodeExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -159,8 +159,8 @@ public record AwaConfig(
     }
 
     /** Returns whether a management interface is enabled. An interface is enabled unless its setting {@code enabled} is false. */
-    public boolean isEnabled(Face face) {
-        return !setting("awa." + face.name() + ".enabled").orElse("").equals("false");
+    public boolean isEnabled(NodeExtension extension) {
+        return !setting("awa." + extension.name() + ".enabled").orElse("").equals("false");
     }
 
     /** Returns whether the operating system selects the port. */

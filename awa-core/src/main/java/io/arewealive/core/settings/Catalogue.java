@@ -16,7 +16,7 @@ public final class Catalogue {
     private static final List<KeySpec<?>> ALL = Stream.of(
                     Keys.all(),
                     DiscoverySettings.all(),
-                    FaceKeys.all(),
+                    ExtensionKeys.all(),
                     BackupKeys.all(),
                     ExecKeys.all(),
                     DriverKeys.all(),
@@ -29,7 +29,7 @@ public final class Catalogue {
             .toList();
 
     private static final List<KeySpec<?>> FAMILIES_LAST =
-            ALL.stream().sorted(Comparator.comparing(KeySpec::isFamily)).toList();
+            withFormerNames().sorted(Comparator.comparing(KeySpec::isFamily)).toList();
 
     /** Environment variables of the start script, which are not settings. */
     private static final Set<String> SCRIPT_VARIABLES = Set.of("AWA_HOME", "AWA_JAVA_OPTS", "AWA_CDS");
@@ -52,9 +52,15 @@ public final class Catalogue {
         return ALL;
     }
 
-    /** Returns the specification of a setting; empty if it is unknown. */
+    /** Returns all settings, and then those that have been renamed under their former names. */
+    public static Stream<KeySpec<?>> withFormerNames() {
+        return Stream.concat(ALL.stream(), ALL.stream().flatMap(spec -> spec.formerly().stream()));
+    }
+
+    /** Returns the specification of a setting, by its current or former name; empty if it is unknown. */
     public static Optional<KeySpec<?>> find(String key) {
-        return ALL.stream().filter(spec -> spec.covers(key)).findFirst();
+        String current = FormerNames.current(key);
+        return ALL.stream().filter(spec -> spec.covers(current)).findFirst();
     }
 
     /** Returns a value in the documented notation, in which it is also stored in the log. */

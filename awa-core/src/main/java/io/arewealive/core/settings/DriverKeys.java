@@ -8,7 +8,7 @@ import java.util.List;
 /** The settings of drivers. */
 final class DriverKeys {
 
-    static final String DRIVERS = "awa.drivers.";
+    static final String DRIVERS = "awa.hooks.";
     static final KeySpec<String> KIND = KeySpec.of(
             DRIVERS + "NAME.kind",
             ValueTypes.word(

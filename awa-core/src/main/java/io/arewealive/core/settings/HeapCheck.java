@@ -3,6 +3,8 @@ package io.arewealive.core.settings;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.core.base.values.Units;
+import io.arewealive.core.remedy.StartRemedies;
+import io.arewealive.core.remedy.Wording;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,13 +42,13 @@ public record HeapCheck(long maxHeapBytes) {
     }
 
     /** Returns why the heap is too small for the size in these settings; empty if it is large enough or the size is not set. */
-    public Optional<String> refusal(Map<String, String> settings) {
+    public Optional<String> refusal(Map<String, String> settings, Wording wording) {
         return Optional.ofNullable(settings.get(KEY))
                 .filter(text -> !text.isEmpty())
-                .flatMap(this::refusal);
+                .flatMap(text -> refusal(text, wording));
     }
 
-    private Optional<String> refusal(String text) {
+    private Optional<String> refusal(String text, Wording wording) {
         long wanted;
         try {
             wanted = Units.size(text);
@@ -61,7 +63,7 @@ public record HeapCheck(long maxHeapBytes) {
                 "\"" + text + "\" is more than the heap of this JVM, " + (maxHeapBytes >> 20) + "MiB, can hold: "
                         + (fits > 0 ? "set it to " + fits + "MiB at most, or " : "")
                         + "give the JVM more (-Xmx" + ((requiredHeapBytes(wanted) + (16 << 20)) >> 20)
-                        + "m; for awa server in AWA_JAVA_OPTS)");
+                        + "m" + wording.name(StartRemedies.heapNote()) + ")");
     }
 
     private static long requiredHeapBytes(long store) {
@@ -73,8 +75,8 @@ public record HeapCheck(long maxHeapBytes) {
      *
      * @throws ConfigException if the heap is too small for them
      */
-    public void requireRoomFor(AwaConfig founder) {
-        refusal(founder.clusterSeed()).ifPresent(why -> {
+    public void requireRoomFor(AwaConfig founder, Wording wording) {
+        refusal(founder.clusterSeed(), wording).ifPresent(why -> {
             throw new ConfigException(
                     List.of(new ConfigProblem(KEY, founder.texts().origin(KEY), why)));
         });

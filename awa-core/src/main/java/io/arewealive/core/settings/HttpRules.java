@@ -7,22 +7,22 @@ record HttpRules(SettingValues values) {
 
     /** @param hasKeys whether the node has the keys of the cluster, from a file or from the database */
     void check(boolean hasKeys, boolean standalone) {
-        if (standalone && values.find(FaceKeys.HTTP_PATH).isPresent()) {
+        if (standalone && values.find(ExtensionKeys.HTTP_PATH).isPresent()) {
             values.problems()
                     .warn(
-                            FaceKeys.HTTP_PATH.name(),
-                            values.origin(FaceKeys.HTTP_PATH),
-                            "has an effect only with the Spring Boot starter; set " + FaceKeys.HTTP_PORT.name()
+                            ExtensionKeys.HTTP_PATH.name(),
+                            values.origin(ExtensionKeys.HTTP_PATH),
+                            "has an effect only with the Spring Boot starter; set " + ExtensionKeys.HTTP_PORT.name()
                                     + " instead");
         }
-        String bind = values.get(FaceKeys.HTTP_BIND);
-        if (values.find(FaceKeys.HTTP_PORT).isEmpty()) {
+        String bind = values.get(ExtensionKeys.HTTP_BIND);
+        if (values.find(ExtensionKeys.HTTP_PORT).isEmpty()) {
             if (!Loopback.is(bind)) {
                 values.problems()
                         .warn(
-                                FaceKeys.HTTP_BIND.name(),
-                                values.origin(FaceKeys.HTTP_BIND),
-                                "has no effect without " + FaceKeys.HTTP_PORT.name());
+                                ExtensionKeys.HTTP_BIND.name(),
+                                values.origin(ExtensionKeys.HTTP_BIND),
+                                "has no effect without " + ExtensionKeys.HTTP_PORT.name());
             }
             return;
         }
@@ -34,28 +34,28 @@ record HttpRules(SettingValues values) {
             refuse(bind, "TLS; set " + Keys.KEYSTORE.name() + " to the cluster's keys");
         }
         if (!new JmxRules(values).hasUsers()) {
-            refuse(bind, "a user; set " + FaceKeys.JMX_PASSWORD.name() + "=${file:PATH}");
+            refuse(bind, "a user; set " + ExtensionKeys.JMX_PASSWORD.name() + "=${file:PATH}");
         }
     }
 
     private void requireOwnPort() {
-        for (KeySpec<Integer> other : List.of(Keys.PORT, FaceKeys.JMX_PORT)) {
-            if (values.find(other).equals(values.find(FaceKeys.HTTP_PORT))) {
+        for (KeySpec<Integer> other : List.of(Keys.PORT, ExtensionKeys.JMX_PORT)) {
+            if (values.find(other).equals(values.find(ExtensionKeys.HTTP_PORT))) {
                 values.problems()
                         .error(
-                                FaceKeys.HTTP_PORT.name(),
-                                values.origin(FaceKeys.HTTP_PORT),
+                                ExtensionKeys.HTTP_PORT.name(),
+                                values.origin(ExtensionKeys.HTTP_PORT),
                                 "is the same as " + other.name() + "; HTTP needs a port of its own");
             }
         }
     }
 
     private void refuse(String bind, String missing) {
-        String key = FaceKeys.HTTP_BIND.name();
+        String key = ExtensionKeys.HTTP_BIND.name();
         values.problems()
                 .error(
                         key,
-                        values.origin(FaceKeys.HTTP_BIND),
+                        values.origin(ExtensionKeys.HTTP_BIND),
                         "\"" + bind + "\" is reachable from other machines, which needs " + missing + ", or " + key
                                 + "=127.0.0.1");
     }

@@ -6,7 +6,7 @@ import java.util.List;
 /** The settings of instances, on which services run. */
 final class InstanceKeys {
 
-    static final String INSTANCES = "awa.instances.";
+    static final String INSTANCES = "awa.machines.";
     static final KeySpec<String> IP = KeySpec.of(
             INSTANCES + "NAME.ip",
             ValueTypes.host(),

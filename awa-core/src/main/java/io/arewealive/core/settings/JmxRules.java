@@ -19,14 +19,14 @@ final class JmxRules {
 
     void check(Security security, boolean standalone) {
         checkPasswords();
-        if (values.find(FaceKeys.JMX_PORT).isEmpty()) {
+        if (values.find(ExtensionKeys.JMX_PORT).isEmpty()) {
             return;
         }
         if (!standalone) {
             values.problems()
                     .warn(
-                            FaceKeys.JMX_PORT.name(),
-                            values.origin(FaceKeys.JMX_PORT),
+                            ExtensionKeys.JMX_PORT.name(),
+                            values.origin(ExtensionKeys.JMX_PORT),
                             "has no effect if AWA is embedded: the MBeans are in the MBean server of the service, which opens"
                                     + " a port itself");
             return;
@@ -55,21 +55,21 @@ final class JmxRules {
     private void checkUsers() {
         if (!hasUsers()) {
             error(
-                    FaceKeys.JMX_PORT,
-                    "no user can log in; set " + FaceKeys.JMX_PASSWORD.name() + "=${file:PATH} and "
-                            + FaceKeys.JMX_ROLE.name() + "=monitor or operator");
+                    ExtensionKeys.JMX_PORT,
+                    "no user can log in; set " + ExtensionKeys.JMX_PASSWORD.name() + "=${file:PATH} and "
+                            + ExtensionKeys.JMX_ROLE.name() + "=monitor or operator");
         }
     }
 
     private void requireKeysBeyondLoopback(Security security) {
-        String bind = values.get(FaceKeys.JMX_BIND);
+        String bind = values.get(ExtensionKeys.JMX_BIND);
         if (!Loopback.is(bind) && security.keystore().isEmpty()) {
             error(
-                    FaceKeys.JMX_BIND,
+                    ExtensionKeys.JMX_BIND,
                     "\"" + bind
                             + "\" is reachable from other machines, and passwords would be sent over the network unencrypted,"
                             + " because " + Keys.KEYSTORE.name() + " is not set; set it to the cluster's keys, or "
-                            + FaceKeys.JMX_BIND.name() + "=127.0.0.1");
+                            + ExtensionKeys.JMX_BIND.name() + "=127.0.0.1");
         }
     }
 

@@ -55,6 +55,15 @@ public record KeySpec<T>(
         return new KeySpec<>(name, type, defaultText, defaultNote, secret, clusterWide, module, description);
     }
 
+    /** Returns this setting under its former name; empty if it has none. */
+    public Optional<KeySpec<?>> formerly() {
+        String former = FormerNames.former(name);
+        return former.equals(name)
+                ? Optional.empty()
+                : Optional.of(new KeySpec<>(
+                        former, type, defaultText, defaultNote, secret, clusterWide, usedBy, description));
+    }
+
     /** Returns whether this is a family: one setting for each name in place of {@code NAME}. */
     public boolean isFamily() {
         return name.contains(FAMILY_MARK);

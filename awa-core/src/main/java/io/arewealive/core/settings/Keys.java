@@ -82,13 +82,13 @@ public final class Keys {
                     "datasource if the host application provides one, memory if awa.data=memory, otherwise file");
 
     static final KeySpec<String> TIE_BREAKER = KeySpec.of(
-            "awa.witness",
+            "awa.tie-breaker",
             ValueTypes.witness(),
             "Tie-breaker that decides which of two nodes continues when the other is lost: a database or directory that both reach.");
     static final KeySpec<String> TIE_BREAKER_USER = KeySpec.of(
-            "awa.witness.user", ValueTypes.word("a user name"), "User name for the database in awa.witness.");
+            "awa.tie-breaker.user", ValueTypes.word("a user name"), "User name for the database in awa.tie-breaker.");
     static final KeySpec<String> TIE_BREAKER_PASSWORD = KeySpec.of(
-                    "awa.witness.password", ValueTypes.text("a password"), "Password of awa.witness.user.")
+                    "awa.tie-breaker.password", ValueTypes.text("a password"), "Password of awa.tie-breaker.user.")
             .asSecret();
 
     static final KeySpec<Profile> PROFILE = KeySpec.of(

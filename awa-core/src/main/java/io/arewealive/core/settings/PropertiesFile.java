@@ -28,7 +28,7 @@ final class PropertiesFile {
     private static final String WHOLE_FILE = "file";
 
     /** Settings whose relative paths start from the directory of the file that contains them. */
-    private static final Set<String> PATHS = Set.of(Keys.KEYSTORE.name(), FaceKeys.JMX_TRUST.name());
+    private static final Set<String> PATHS = Set.of(Keys.KEYSTORE.name(), ExtensionKeys.JMX_TRUST.name());
 
     private final Path file;
     private final String shownAs;

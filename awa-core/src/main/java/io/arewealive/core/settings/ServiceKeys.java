@@ -108,12 +108,12 @@ final class ServiceKeys {
             ValueTypes.text("a text"),
             "Text that the file, or the command line of the process, must contain.");
     static final KeySpec<String> MIN_FREE = KeySpec.of(
-                    SERVICES + "NAME.least",
+                    SERVICES + "NAME.min",
                     ValueTypes.word("a percentage such as 10%, or a size such as 5GiB"),
                     "Minimum that must be free, for a disk, inodes or memory probe.")
             .documentedDefault("10%");
-    static final KeySpec<String> MOST = KeySpec.of(
-                    SERVICES + "NAME.most",
+    static final KeySpec<String> MAX = KeySpec.of(
+                    SERVICES + "NAME.max",
                     ValueTypes.word("a number, or a duration for a clock probe"),
                     "Maximum acceptable value, for a load, clock or jvm probe.")
             .documentedDefault("2 per core for load, 1s for clock, 90 percent of the heap for jvm");
@@ -196,7 +196,7 @@ final class ServiceKeys {
                                 PATH,
                                 CHECK,
                                 MIN_FREE,
-                                MOST,
+                                MAX,
                                 ACTION_TIMEOUT))
                 .toList();
     }

@@ -119,10 +119,12 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         }
     }
 
-    /** Returns a checksum of the settings, except for secrets and those that are valid for one node only. */
+    /** Returns a checksum of the settings, except for secrets and those that are valid for one node only. All versions compute the same. */
     public String fingerprint() {
         var sum = new CRC32();
-        new TreeMap<>(settings).forEach((part, text) -> {
+        Map<String, String> parts = new TreeMap<>();
+        settings.forEach((part, text) -> parts.put(FormerNames.formerPart(part), text));
+        parts.forEach((part, text) -> {
             String key = prefix() + part;
             boolean isShared = Catalogue.find(key)
                     .filter(spec -> !spec.secret() && !ServiceKeys.NODE_LOCAL.contains(spec))

@@ -1,6 +1,7 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.config.Setting;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class SettingTexts {
     }
 
     Optional<String> find(String key) {
-        return Optional.ofNullable(byKey.get(key)).map(SettingValues.Value::text);
+        return Optional.ofNullable(byKey.get(FormerNames.current(key))).map(SettingValues.Value::text);
     }
 
     SettingTexts with(String key, SettingValues.Value value) {
@@ -36,12 +37,14 @@ public final class SettingTexts {
                 .orElse(Origins.DEFAULT);
     }
 
+    /** Each setting has the name under which it was set, which is the one that its users look for. */
     List<Setting> settings() {
         return byKey.entrySet().stream()
                 .flatMap(entry ->
                         Catalogue.find(entry.getKey())
                                 .map(spec -> setting(spec, entry.getKey(), entry.getValue()))
                                 .stream())
+                .sorted(Comparator.comparing(Setting::key))
                 .toList();
     }
 
@@ -69,7 +72,12 @@ public final class SettingTexts {
         boolean mayContainSecret =
                 value.hidden() && spec.type().free(); // a shell command that may contain a password from a file
         String shown = spec.secret() || mayContainSecret ? Masking.MASK : Masking.inUrl(value.text());
-        return new Setting(key, shown, value.origin(), spec.clusterWide(), spec.description());
+        return new Setting(
+                value.hasFormerName() ? FormerNames.former(key) : key,
+                shown,
+                value.origin(),
+                spec.clusterWide(),
+                spec.description());
     }
 
     @Override

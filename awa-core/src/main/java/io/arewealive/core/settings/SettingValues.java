@@ -21,8 +21,13 @@ final class SettingValues {
      * @param text the effective text
      * @param origin the file, option or variable that contains the text
      * @param hidden whether the text may be a secret, so that error messages must not contain it
+     * @param hasFormerName whether it was set under the former name of its key
      */
-    record Value(String text, String origin, boolean hidden) {
+    record Value(String text, String origin, boolean hidden, boolean hasFormerName) {
+
+        Value(String text, String origin, boolean hidden) {
+            this(text, origin, hidden, false);
+        }
 
         Value(String text, String origin) {
             this(text, origin, false);

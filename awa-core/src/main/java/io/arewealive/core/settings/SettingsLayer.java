@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The settings of one source.
@@ -38,6 +39,13 @@ record SettingsLayer(Map<String, List<String>> texts, UnaryOperator<String> orig
 
     String origin(String key) {
         return origins.apply(key);
+    }
+
+    /** Returns the name under which this source sets a key, the current one if it has both. */
+    Optional<String> nameOf(String key) {
+        return Stream.of(FormerNames.current(key), FormerNames.former(key))
+                .filter(this::has)
+                .findFirst();
     }
 
     /** Returns whether the source sets the key more than once. */

@@ -24,7 +24,10 @@ final class SettingsMerge {
     /** Returns the values of all known settings that are set. An empty value restores the default. */
     SettingValues values() {
         Set<String> keys = new TreeSet<>();
-        layers.forEach(layer -> keys.addAll(layer.keys()));
+        for (SettingsLayer layer : layers) {
+            layer.keys().forEach(key -> keys.add(FormerNames.current(key)));
+            warnAboutBothNames(layer);
+        }
         Map<String, SettingValues.Value> texts = new TreeMap<>();
         for (String key : keys) {
             if (Catalogue.find(key).isPresent()) {
@@ -32,11 +35,27 @@ final class SettingsMerge {
                 resolved(key, origin)
                         .filter(text -> !text.isEmpty())
                         .map(text -> Catalogue.normalize(key, text))
-                        .ifPresent(text -> texts.put(key, new SettingValues.Value(text, origin, mayBeSecret(key))));
+                        .ifPresent(text -> texts.put(
+                                key, new SettingValues.Value(text, origin, mayBeSecret(key), hasFormerName(key))));
             }
         }
         new SecretLeaks(problems).removeLeaks(texts);
         return new SettingValues(texts, problems);
+    }
+
+    private void warnAboutBothNames(SettingsLayer layer) {
+        for (String key : layer.keys()) {
+            layer.nameOf(key)
+                    .filter(current -> !current.equals(key))
+                    .ifPresent(current -> problems.warn(
+                            key,
+                            layer.origin(key),
+                            "is the former name of " + current + ", and has no effect beside it; remove it"));
+        }
+    }
+
+    private boolean hasFormerName(String key) {
+        return top(key).filter(layer -> !layer.has(key)).isPresent();
     }
 
     /** Returns whether a value may be a secret: text from a file or the environment may be one, even in a setting that is not secret. */
@@ -72,15 +91,15 @@ final class SettingsMerge {
     }
 
     private Optional<String> raw(String key) {
-        return top(key).map(layer -> layer.raw(key))
+        return top(key).flatMap(layer -> layer.nameOf(key).map(layer::raw))
                 .or(() -> Catalogue.find(key).flatMap(KeySpec::defaultText));
     }
 
     private String origin(String key) {
-        return top(key).map(layer -> layer.origin(key)).orElse(Origins.DEFAULT);
+        return top(key).flatMap(layer -> layer.nameOf(key).map(layer::origin)).orElse(Origins.DEFAULT);
     }
 
     private Optional<SettingsLayer> top(String key) {
-        return layers.stream().filter(layer -> layer.has(key)).findFirst();
+        return layers.stream().filter(layer -> layer.nameOf(key).isPresent()).findFirst();
     }
 }

@@ -97,7 +97,7 @@ final class ValueTypes {
     private static String requireWitness(String text, String rule) {
         if (text.startsWith("jdbc:") && PASSWORD_IN_URL.matcher(text).find()) {
             throw new IllegalArgumentException(
-                    "the URL (not shown) contains a password; remove it and set awa.witness.user and awa.witness.password");
+                    "the URL (not shown) contains a password; remove it and set awa.tie-breaker.user and awa.tie-breaker.password");
         }
         boolean isFile = text.startsWith("file:")
                 && !parsePath(text.substring("file:".length())).toString().isEmpty();

@@ -50,17 +50,28 @@ record CoreRules(String root) {
                     "network",
                     "security",
                     "consensus",
+                    "remedy",
                     "base"),
-            new Layer("monitoring", "failover", "records", "process", "settings", "security", "consensus", "base"),
-            new Layer("failover", "records", "process", "runtime", "settings", "consensus", "base"),
-            new Layer("records", "runtime", "consensus", "base"),
+            new Layer(
+                    "monitoring",
+                    "failover",
+                    "records",
+                    "process",
+                    "settings",
+                    "security",
+                    "consensus",
+                    "remedy",
+                    "base"),
+            new Layer("failover", "records", "process", "runtime", "settings", "consensus", "remedy", "base"),
+            new Layer("records", "runtime", "consensus", "remedy", "base"),
             new Layer("process", "settings", "base"),
             new Layer("runtime", "storage", "network", "consensus", "base"),
-            new Layer("settings", "storage", "security", "consensus", "base"),
-            new Layer("storage", "consensus", "base"),
+            new Layer("settings", "storage", "security", "consensus", "remedy", "base"),
+            new Layer("storage", "consensus", "remedy", "base"),
             new Layer("network", "security", "consensus", "base"),
             new Layer("security", "base"),
-            new Layer("consensus", "base"),
+            new Layer("consensus", "remedy", "base"),
+            new Layer("remedy"),
             new Layer("base"));
 
     /** The packages below {@code consensus.machine}. Each may use only those before it. */
@@ -78,7 +89,13 @@ record CoreRules(String root) {
 
     /** Packages without side effects: no I/O, threads, clock, random source or logging. */
     private static final Set<String> PURE = Set.of(
-            "consensus", "failover.rules", "failover.schedule", "monitoring.action", "monitoring.service", "base.wire");
+            "consensus",
+            "failover.rules",
+            "failover.schedule",
+            "monitoring.action",
+            "monitoring.service",
+            "remedy",
+            "base.wire");
 
     private static final Set<String> SIDE_EFFECTS = Set.of(
             "java.lang.Thread",

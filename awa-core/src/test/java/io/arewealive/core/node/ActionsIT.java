@@ -2,6 +2,7 @@ package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
@@ -14,6 +15,7 @@ import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import jakarta.json.JsonObject;
 import jakarta.json.spi.JsonProvider;
@@ -63,13 +65,13 @@ class ActionsIT {
                 .with("awa.services.slow.stop", "(sleep 1; rm -f " + file("slow") + ") >/dev/null 2>&1 &")
                 .with("awa.services.slow.start", "test ! -f " + file("slow") + " && " + line("touch " + file("slow")))
                 .with("awa.services.flaky.start", "test -f " + file("mended") + " && touch " + file("flaky"))
-                .with("awa.instances.vm.ip", HOST)
-                .with("awa.instances.vm.probe", "command")
-                .with("awa.instances.vm.command", "test -f " + file("vm") + " || exit 2")
-                .with("awa.instances.vm.status", "test -f " + file("vm") + " || exit 2")
-                .with("awa.instances.vm.retries", "0")
-                .with("awa.instances.vm.start", line("touch " + file("vm")))
-                .with("awa.instances.vm.stop", line("rm -f " + file("vm")));
+                .with("awa.machines.vm.ip", HOST)
+                .with("awa.machines.vm.probe", "command")
+                .with("awa.machines.vm.command", "test -f " + file("vm") + " || exit 2")
+                .with("awa.machines.vm.status", "test -f " + file("vm") + " || exit 2")
+                .with("awa.machines.vm.retries", "0")
+                .with("awa.machines.vm.start", line("touch " + file("vm")))
+                .with("awa.machines.vm.stop", line("rm -f " + file("vm")));
         for (String name : List.of("web", "db1", "db2", "db3", "slow")) {
             Files.createFile(file(name));
         }
@@ -238,10 +240,15 @@ class ActionsIT {
         assertEquals(2, actions(b).size());
         assertTrue(b.status().problems().stream()
                 .anyMatch(problem -> problem.subject().equals("action " + first)
-                        && problem.remedy().contains("action:'retry', group:'" + first)));
+                        && problem.code() == ProblemCode.ACTION_FAILED
+                        && problem.remedy().contains("monitoring().retryAction(" + first + ")")));
+        assertEquals(
+                "there is no action 999999; it has completed or was removed. status().sections().of(Section.ACTIONS) shows all",
+                assertThrows(IllegalStateException.class, () -> b.monitoring().retryAction(999_999))
+                        .getMessage());
 
         Files.createFile(file("mended"));
-        command(b, "{level:'actions',command:{action:'retry',group:" + first + "}}");
+        b.monitoring().retryAction(first);
         awaiting().until(() -> actions(b).isEmpty());
         assertEquals(List.of("stop flaky"), done("flaky"));
 

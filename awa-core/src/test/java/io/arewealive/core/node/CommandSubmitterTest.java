@@ -9,8 +9,10 @@ import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.Mailbox;
 import io.arewealive.core.runtime.PendingCalls;
+import io.arewealive.status.RemedyStyle;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -86,19 +88,19 @@ class CommandSubmitterTest {
     @Test
     void namesJavaCallsInRefusalsOfAsynchronousCommands() {
         List<Outcome> outcomes = new CopyOnWriteArrayList<>();
-        new CommandSubmitter(calls, new Messages(Wording.JAVA_CALLS.translation()))
+        new CommandSubmitter(calls, Wording.of(RemedyStyle.JAVA_CALLS))
                 .submit(new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
 
-        calls.answer(FIRST_TOKEN, new Outcome.Refused(ID, Refusal.INVALID, "delete it with: awa node delete web-1"));
+        calls.answer(FIRST_TOKEN, new Outcome.Refused(ID, Refusal.INVALID, "let one vote first (awa member add)"));
 
-        assertEquals(List.of(new Outcome.Refused(ID, Refusal.INVALID, "delete it with: nodes().delete(…)")), outcomes);
+        assertEquals(
+                List.of(new Outcome.Refused(ID, Refusal.INVALID, "let one vote first (log().addVoter(…))")), outcomes);
     }
 
     /** Returns the list that receives the outcome. */
     private List<Outcome> submitWithoutWaiting() {
         List<Outcome> outcomes = new CopyOnWriteArrayList<>();
-        new CommandSubmitter(calls, Messages.UNCHANGED)
-                .submit(new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
+        new CommandSubmitter(calls, Wording.COMMANDS).submit(new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
         return outcomes;
     }
 
@@ -111,6 +113,6 @@ class CommandSubmitterTest {
     }
 
     private Outcome submit(Duration timeout) {
-        return new CommandSubmitter(calls, Messages.UNCHANGED).submit(ID, new Command.Noop(), timeout);
+        return new CommandSubmitter(calls, Wording.COMMANDS).submit(ID, new Command.Noop(), timeout);
     }
 }

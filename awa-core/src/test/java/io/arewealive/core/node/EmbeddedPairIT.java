@@ -49,8 +49,8 @@ class EmbeddedPairIT {
             await("the status reports the unreachable tie-breaker")
                     .atMost(LONGEST)
                     .until(() -> first.status().problems().stream()
-                            .anyMatch(problem ->
-                                    problem.message().startsWith("the tie-breaker (awa.witness) cannot be reached")));
+                            .anyMatch(problem -> problem.message()
+                                    .startsWith("the tie-breaker (awa.tie-breaker) cannot be reached")));
             database.setUrl("jdbc:hsqldb:mem:" + UUID.randomUUID());
             try (Awa second = instance(1).join("127.0.0.1:" + ports.get(0)).start()) {
                 awaitPair(first);
@@ -74,7 +74,7 @@ class EmbeddedPairIT {
                 .port(ports.get(number))
                 .data(home.resolve("web-" + (number + 1)))
                 .set("awa.store", "none")
-                .set("awa.witness", "datasource")
+                .set("awa.tie-breaker", "datasource")
                 .resource(DataSource.class, database);
     }
 

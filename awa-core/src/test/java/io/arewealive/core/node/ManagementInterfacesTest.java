@@ -10,10 +10,10 @@ import static org.mockito.Mockito.when;
 import io.arewealive.StartException;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
-import io.arewealive.face.Face;
-import io.arewealive.face.FaceContext;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.NodeId;
+import io.arewealive.spi.ExtensionContext;
+import io.arewealive.spi.NodeExtension;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
@@ -51,7 +51,7 @@ class ManagementInterfacesTest {
     @Test
     void reportsInterfaceThatFailsToOpen() {
         for (Throwable failure : List.of(new UnsupportedAddressTypeException(), new NoClassDefFoundError("PDU"))) {
-            interfaces.open(failing(failure), mock(FaceContext.class));
+            interfaces.open(failing(failure), mock(ExtensionContext.class));
 
             List<Problem> problems = statusAssembler.assemble(HEALTHY).problems();
             assertEquals(1, problems.size(), problems::toString);
@@ -65,14 +65,14 @@ class ManagementInterfacesTest {
     void interfaceCanRefuseStart() {
         var refusal = new StartException(StartException.Reason.PORT_IN_USE, "taken");
 
-        assertThrows(StartException.class, () -> interfaces.open(failing(refusal), mock(FaceContext.class)));
+        assertThrows(StartException.class, () -> interfaces.open(failing(refusal), mock(ExtensionContext.class)));
         assertEquals(List.of(), statusAssembler.assemble(HEALTHY).problems());
     }
 
-    private static Face failing(Throwable failure) {
-        Face face = mock(Face.class);
-        when(face.name()).thenReturn("odd");
-        when(face.open(any())).thenThrow(failure);
-        return face;
+    private static NodeExtension failing(Throwable failure) {
+        NodeExtension extension = mock(NodeExtension.class);
+        when(extension.name()).thenReturn("odd");
+        when(extension.open(any())).thenThrow(failure);
+        return extension;
     }
 }

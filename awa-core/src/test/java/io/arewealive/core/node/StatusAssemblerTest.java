@@ -14,6 +14,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.RemedyStyle;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,7 @@ class StatusAssemblerTest {
     /** Creates an assembler for these snapshots, without any replicated record. */
     static StatusAssembler assembler(SnapshotHolder snapshots, Threads threads) {
         var records = new ReplicatedRecords(() -> snapshots.latest().keys().view(), new KeyHistory());
-        return new StatusAssembler(snapshots, records, threads, Instant::now, Messages.UNCHANGED);
+        return new StatusAssembler(snapshots, records, threads, Instant::now, RemedyStyle.COMMANDS);
     }
 
     @Test

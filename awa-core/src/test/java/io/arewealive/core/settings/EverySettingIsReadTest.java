@@ -29,7 +29,7 @@ class EverySettingIsReadTest {
 
     private static final List<Class<?>> CATALOGUES = List.of(
             Keys.class,
-            FaceKeys.class,
+            ExtensionKeys.class,
             ExecKeys.class,
             DriverKeys.class,
             ServiceKeys.class,
@@ -40,7 +40,7 @@ class EverySettingIsReadTest {
     /** Files that describe, validate or pass on settings, but do not use them. */
     private static final Set<String> PASSIVE = Set.of(
             "Keys.java",
-            "FaceKeys.java",
+            "ExtensionKeys.java",
             "BackupKeys.java",
             "ExecKeys.java",
             "DriverKeys.java",

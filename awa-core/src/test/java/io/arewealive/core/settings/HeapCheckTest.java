@@ -3,6 +3,7 @@ package io.arewealive.core.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.remedy.Wording;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -20,12 +21,12 @@ class HeapCheckTest {
     void rejectsStoreLargerThanHeapWithRemedies() {
         var launcher = new HeapCheck(255L << 20); // -Xmx256m, minus the part that the garbage collector keeps free
 
-        assertEquals(Optional.empty(), launcher.refusal(Map.of()));
-        assertEquals(Optional.empty(), launcher.refusal(sized("37MiB")));
+        assertEquals(Optional.empty(), launcher.refusal(Map.of(), Wording.COMMANDS));
+        assertEquals(Optional.empty(), launcher.refusal(sized("37MiB"), Wording.COMMANDS));
         assertEquals(
                 "\"128MiB\" is more than the heap of this JVM, 255MiB, can hold: set it to 37MiB at most, or give the JVM more"
                         + " (-Xmx744m; for awa server in AWA_JAVA_OPTS)",
-                launcher.refusal(sized("128MiB")).orElseThrow());
+                launcher.refusal(sized("128MiB"), Wording.COMMANDS).orElseThrow());
     }
 
     @ParameterizedTest
@@ -33,14 +34,15 @@ class HeapCheckTest {
     void bothRemediesWorkAsPrinted(long mebibytes) {
         var heap = new HeapCheck(mebibytes << 20);
 
-        String refusal = heap.refusal(sized("128MiB")).orElseThrow();
+        String refusal = heap.refusal(sized("128MiB"), Wording.COMMANDS).orElseThrow();
 
         first(MEBIBYTES, refusal)
                 .ifPresentOrElse(
-                        fits -> assertEquals(Optional.empty(), heap.refusal(sized(fits + "MiB"))),
-                        () -> assertTrue(heap.refusal(sized("1MiB")).isPresent()));
+                        fits -> assertEquals(Optional.empty(), heap.refusal(sized(fits + "MiB"), Wording.COMMANDS)),
+                        () -> assertTrue(
+                                heap.refusal(sized("1MiB"), Wording.COMMANDS).isPresent()));
         long more = Long.parseLong(first(MORE, refusal).orElseThrow());
-        assertEquals(Optional.empty(), new HeapCheck(more << 20).refusal(sized("128MiB")));
+        assertEquals(Optional.empty(), new HeapCheck(more << 20).refusal(sized("128MiB"), Wording.COMMANDS));
     }
 
     private static Optional<String> first(Pattern pattern, String text) {

@@ -195,7 +195,7 @@ class SettingRulesTest {
         "awa.bootstrap,seeds,awa.cluster,x,awa.bootstrap",
         "awa.store,file,awa.data,memory,awa.store",
         "awa.store,datasource,awa.cluster,x,awa.store",
-        "awa.witness,datasource,awa.cluster,x,awa.witness",
+        "awa.tie-breaker,datasource,awa.cluster,x,awa.tie-breaker",
         "awa.node.witness,true,awa.node.votes,never,awa.node.witness"
     })
     void rejectsContradictorySettings(String key, String value, String otherKey, String otherValue, String rejected) {
@@ -216,9 +216,9 @@ class SettingRulesTest {
                 "jdbc:sqlserver://db;user=awa;pwd=hidden-word"
             })
     void rejectsPasswordInTieBreakerUrlWithoutShowingIt(String url) {
-        String problem = fixture.option("awa.witness", url).onlyProblem().toString();
+        String problem = fixture.option("awa.tie-breaker", url).onlyProblem().toString();
 
-        assertTrue(problem.contains("awa.witness.password"), problem);
+        assertTrue(problem.contains("awa.tie-breaker.password"), problem);
         assertFalse(problem.contains("hidden"), problem);
     }
 
@@ -231,7 +231,7 @@ class SettingRulesTest {
                 "file:/mnt/shared"
             })
     void acceptsUrlOrDirectoryAsTieBreaker(String place) {
-        assertEquals(List.of(), fixture.option("awa.witness", place).load().warnings());
+        assertEquals(List.of(), fixture.option("awa.tie-breaker", place).load().warnings());
     }
 
     @Test

@@ -20,13 +20,13 @@ class UnusedSettingsTest {
             delimiter = '|',
             value = {
                 "tcp | port=80;send=PING;expect=PONG;interval=5s;start=true;role=master | ",
-                "tcp | port=80;query=SELECT 1;least=5% | least,query",
+                "tcp | port=80;query=SELECT 1;least=5% | min,query",
                 "http | url=http://127.0.0.1/;status=200;expect=ok;kind=web | ",
                 "http | url=http://127.0.0.1/;send=GET;path=/index | path,send",
                 "jdbc | url=jdbc:hsqldb:mem:x;user=sa;query=VALUES 1 | ",
                 "jdbc | url=jdbc:hsqldb:mem:x;port=5432 | port",
                 "disk | path=/;least=10% | ",
-                "disk | path=/;most=90 | most"
+                "disk | path=/;most=90 | max"
             })
     void settingThatTheProbeDoesNotUseIsAWarning(String probe, String settings, @Nullable String unused) {
         var fixture = new ConfigFixture(directory).option("awa.services.x.probe", probe);
@@ -45,10 +45,10 @@ class UnusedSettingsTest {
                 "log | settings=levl=warn | levl"
             })
     void settingThatTheDriverDoesNotUseIsAWarning(String kind, String settings, @Nullable String unused) {
-        var fixture = new ConfigFixture(directory).option("awa.drivers.x.kind", kind);
-        set(fixture, "awa.drivers.x.", settings);
+        var fixture = new ConfigFixture(directory).option("awa.hooks.x.kind", kind);
+        set(fixture, "awa.hooks.x.", settings);
 
-        assertEquals(expected("awa.drivers.x.", unused), warnings(fixture));
+        assertEquals(expected("awa.hooks.x.", unused), warnings(fixture));
     }
 
     private static void set(ConfigFixture fixture, String prefix, String settings) {

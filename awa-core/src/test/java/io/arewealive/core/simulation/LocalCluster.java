@@ -40,6 +40,7 @@ import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
+import io.arewealive.status.RemedyStyle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -346,6 +347,7 @@ public final class LocalCluster {
                         "0",
                         "/data",
                         "loopback",
+                        RemedyStyle.COMMANDS,
                         host.starts,
                         database.isPresent() ? List.of() : List.of("127.0.0.1:7801"),
                         arrival(host),

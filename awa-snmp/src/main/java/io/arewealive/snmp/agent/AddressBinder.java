@@ -1,6 +1,7 @@
 package io.arewealive.snmp.agent;
 
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.io.IOException;
 import java.net.BindException;
@@ -123,6 +124,7 @@ final class AddressBinder {
         int port = socket.getListenAddress().getPort();
         if (address.port().isEmpty() && port != ListenAddress.FIRST_PORT) {
             problems.add(new Problem(
+                    ProblemCode.SNMP_PORT_CHANGED,
                     Severity.INFO,
                     "snmp",
                     "the agent of " + node + " listens on UDP port " + port + ", because " + ListenAddress.FIRST_PORT
@@ -132,6 +134,7 @@ final class AddressBinder {
         failures.entrySet().stream().findFirst().ifPresent(first -> {
             String others = failures.size() == 1 ? "" : " and " + (failures.size() - 1) + " other addresses";
             problems.add(new Problem(
+                    ProblemCode.INTERFACE_FAILED,
                     Severity.WARNING,
                     "snmp",
                     "the agent of " + node + " does not listen on " + first.getKey() + others + ", UDP port " + port

@@ -105,7 +105,8 @@ final class Description {
                 CheckColumns.table(),
                 PackageColumns.table(),
                 ActionColumns.table(),
-                JobColumns.table());
+                JobColumns.table(),
+                ProblemColumns.table());
     }
 
     static List<NotificationType> notices() {

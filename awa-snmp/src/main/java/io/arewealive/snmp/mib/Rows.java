@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 
 /**
  * The rows of a table at one moment, ordered by number. Immutable.
@@ -25,6 +26,11 @@ public final class Rows<R> {
     /** Creates a table from rows that are already ordered by number. */
     public static <R> Rows<R> ascending(List<R> rows, ToLongFunction<R> index) {
         return new Rows<>(rows.stream().mapToLong(index).toArray(), List.copyOf(rows));
+    }
+
+    /** Creates a table whose rows are numbered from 1 in this order. */
+    static <R> Rows<R> numbered(List<R> rows) {
+        return new Rows<>(LongStream.rangeClosed(1, rows.size()).toArray(), List.copyOf(rows));
     }
 
     /** Creates a table from rows with different names, numbered by {@link NameIndexes}. */

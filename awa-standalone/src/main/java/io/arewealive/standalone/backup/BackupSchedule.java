@@ -2,11 +2,12 @@ package io.arewealive.standalone.backup;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.storage.log.BadBackupException;
-import io.arewealive.face.FaceContext;
 import io.arewealive.log.BackupOutcome;
 import io.arewealive.node.ChangesSince;
+import io.arewealive.spi.ExtensionContext;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,14 +28,14 @@ final class BackupSchedule implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration JOIN_POLL = Duration.ofSeconds(1);
 
-    private final FaceContext context;
+    private final ExtensionContext context;
     private final BackupDirectory directory;
     private final Duration interval;
     private final int keep;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread;
 
-    BackupSchedule(FaceContext context, BackupDirectory directory, Duration interval, int keep) {
+    BackupSchedule(ExtensionContext context, BackupDirectory directory, Duration interval, int keep) {
         this.context = context;
         this.directory = directory;
         this.interval = interval;
@@ -94,6 +95,7 @@ final class BackupSchedule implements AutoCloseable {
 
     private Problem problem(String cause) {
         return new Problem(
+                ProblemCode.BACKUP_FAILED,
                 Severity.WARNING,
                 context.awa().status().viewer(),
                 "the scheduled backup into " + directory.path() + " has failed: " + cause,

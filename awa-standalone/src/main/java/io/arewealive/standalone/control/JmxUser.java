@@ -1,7 +1,7 @@
 package io.arewealive.standalone.control;
 
 import io.arewealive.config.Setting;
-import io.arewealive.face.FaceContext;
+import io.arewealive.spi.ExtensionContext;
 import java.util.List;
 import java.util.Locale;
 
@@ -18,7 +18,7 @@ record JmxUser(String name, UserRole role, String password) {
     private static final String PASSWORD = ".password";
 
     /** Returns all users in the settings. */
-    static List<JmxUser> of(FaceContext context) {
+    static List<JmxUser> of(ExtensionContext context) {
         return context.awa().settings().effective().stream()
                 .map(Setting::key)
                 .filter(key -> key.startsWith(USERS) && key.endsWith(PASSWORD))

@@ -6,6 +6,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ final class LastKnownStatus {
                 "unknown",
                 known.nodes().stream().map(row -> unknown(row, known, reasons)).toList(),
                 List.of(new Problem(
+                        ProblemCode.LOCAL_SERVER_DOWN,
                         Severity.CRITICAL,
                         "cluster",
                         "the local server does not respond, and " + others + "; this is the node table that "

@@ -1,7 +1,6 @@
 package io.arewealive.standalone.elsewhere;
 
 import io.arewealive.core.network.StatusClient;
-import io.arewealive.core.node.Wording;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.standalone.system.Installation;
@@ -22,11 +21,9 @@ public final class PeerStatus {
 
     private final KnownNodes known;
     private final String startCommand;
-    private final Wording wording;
 
     /** Creates an instance for the cluster that the server of the directory belonged to. */
-    public PeerStatus(KnownNodes known, Path data, Installation installation) {
-        this.wording = installation.wording(data);
+    public PeerStatus(KnownNodes known, Path data) {
         this.startCommand = Installation.startCommand(data);
         this.known = known;
     }
@@ -61,7 +58,7 @@ public final class PeerStatus {
             PeerPoll.Response answer = poll.answer().get();
             String source = answer.status().viewer() + " at " + answer.address();
             return new View(
-                    RemoteStatus.of(answer.status(), known.self(), source, startCommand, wording),
+                    RemoteStatus.of(answer.status(), known.self(), source, startCommand),
                     true,
                     false,
                     "asked " + source);

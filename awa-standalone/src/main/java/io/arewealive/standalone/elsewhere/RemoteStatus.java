@@ -1,16 +1,15 @@
 package io.arewealive.standalone.elsewhere;
 
-import io.arewealive.core.node.Wording;
 import io.arewealive.standalone.text.CommandPlace;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
-/** Adds a problem to the status of another node that explains its origin, and adapts its remedies to this host. */
+/** Adds a problem to the status of another node that explains its origin, and says where its remedies work. */
 final class RemoteStatus {
 
     private RemoteStatus() {}
@@ -21,23 +20,22 @@ final class RemoteStatus {
      * @param self the node that should have responded
      * @param source the node that did
      * @param startCommand starts the local server
-     * @param wording the wording of the local server
      */
-    static ClusterStatus of(ClusterStatus seen, String self, String source, String startCommand, Wording wording) {
+    static ClusterStatus of(ClusterStatus seen, String self, String source, String startCommand) {
         boolean maintained = seen.nodes().stream()
                 .anyMatch(node -> node.name().equals(self) && node.maintenance().isPresent());
         List<Problem> problems = new ArrayList<>();
         problems.add(new Problem(
+                ProblemCode.LOCAL_SERVER_DOWN,
                 maintained ? Severity.INFO : Severity.WARNING,
                 self,
                 "the local server does not respond; " + source + " reports this status",
                 "check the end of its log, and whether its process hangs; if it has ended, start it with: "
                         + startCommand));
-        UnaryOperator<String> translation = wording.translation();
+
         for (Problem problem : seen.problems()) {
-            String remedy = CommandPlace.addTo(translation.apply(problem.remedy()), seen.viewer());
-            problems.add(
-                    new Problem(problem.severity(), problem.subject(), translation.apply(problem.message()), remedy));
+            String remedy = CommandPlace.addTo(problem.remedy(), seen.viewer());
+            problems.add(new Problem(problem.code(), problem.severity(), problem.subject(), problem.message(), remedy));
         }
         problems.sort(Comparator.comparing(Problem::severity)
                 .reversed()); // the sort is stable, so the new problem is the first of its severity

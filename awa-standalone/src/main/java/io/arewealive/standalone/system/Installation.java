@@ -1,8 +1,8 @@
 package io.arewealive.standalone.system;
 
 import io.arewealive.core.base.files.Ownership;
-import io.arewealive.core.node.Wording;
 import io.arewealive.core.settings.Sources;
+import io.arewealive.status.RemedyStyle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,9 +33,9 @@ public record Installation(boolean isPackage) {
         return isPackage && data.equals(DATA);
     }
 
-    /** Returns the wording whose commands work for the server of a data directory. */
-    public Wording wording(Path data) {
-        return isPackagedServer(data) && hasSystemd() ? Wording.SERVICE_COMMANDS : Wording.COMMANDS;
+    /** Returns the style whose commands work for the server of a data directory. */
+    public RemedyStyle remedyStyle(Path data) {
+        return isPackagedServer(data) && hasSystemd() ? RemedyStyle.SERVICE_COMMANDS : RemedyStyle.COMMANDS;
     }
 
     /** Returns the settings that the packaged server needs in addition to its name and address. */

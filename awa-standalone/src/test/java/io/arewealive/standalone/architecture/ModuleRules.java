@@ -15,6 +15,8 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
@@ -84,6 +86,14 @@ record ModuleRules(String root) {
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(java.io.ObjectInputStream.class, java.io.ObjectOutputStream.class)
+                .allowEmptyShould(true);
+    }
+
+    /** The constructor without a code is for the extensions of others. */
+    ArchRule problemsHaveCodes() {
+        return noClasses()
+                .should()
+                .callConstructor(Problem.class, Severity.class, String.class, String.class, String.class)
                 .allowEmptyShould(true);
     }
 
@@ -161,6 +171,7 @@ record ModuleRules(String root) {
                 onlyCoreUsesItsLibraries(),
                 onlySnmpUsesSnmp4j(),
                 noClassUsesJavaSerialization(),
+                problemsHaveCodes(),
                 onlyProgramsExit(),
                 onlyProgramsPrint(),
                 onlyThreadPackageCreatesThreads(),

@@ -101,7 +101,7 @@ class CutOffLeaderIT {
     private Service start(int size, Namespaces network) throws IOException {
         return size == 2
                 ? Service.start(
-                        home, size, network, "awa.witness=file:" + Files.createDirectory(home.resolve("mounted")))
+                        home, size, network, "awa.tie-breaker=file:" + Files.createDirectory(home.resolve("mounted")))
                 : Service.start(home, size, network);
     }
 }

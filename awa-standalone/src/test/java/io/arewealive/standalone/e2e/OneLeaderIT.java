@@ -105,7 +105,7 @@ class OneLeaderIT {
     }
 
     private Service startPairWithTieBreaker() throws IOException {
-        return Service.start(home, 2, "awa.witness=file:" + Files.createDirectory(home.resolve("mounted")));
+        return Service.start(home, 2, "awa.tie-breaker=file:" + Files.createDirectory(home.resolve("mounted")));
     }
 
     private void injectFaults(Service service) {

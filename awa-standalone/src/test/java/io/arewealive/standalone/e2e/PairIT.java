@@ -27,7 +27,7 @@ class PairIT {
     @Test
     @Tag("long")
     void survivesLossOfEitherServerWithSharedDirectory() throws IOException {
-        killEither("awa.witness=file:" + Files.createDirectory(home.resolve("mounted")));
+        killEither("awa.tie-breaker=file:" + Files.createDirectory(home.resolve("mounted")));
     }
 
     @Test
@@ -37,7 +37,7 @@ class PairIT {
         Assumptions.assumeTrue(installed.isPresent(), "PostgreSQL is not installed");
         try (Postgres database = installed.get()) {
             addDriver();
-            killEither("awa.witness=" + database.url() + "\nawa.witness.user=awa");
+            killEither("awa.tie-breaker=" + database.url() + "\nawa.tie-breaker.user=awa");
         }
     }
 

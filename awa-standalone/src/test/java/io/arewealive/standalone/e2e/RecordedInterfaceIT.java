@@ -147,9 +147,9 @@ class RecordedInterfaceIT {
                 awa.lease = 1m
                 awa.exec.mode = named
                 awa.exec.commands.hello.argv = /bin/echo,hello
-                awa.instances.here.probe = tcp
-                awa.instances.here.ip = 127.0.0.1
-                awa.instances.here.port = 9
+                awa.machines.here.probe = tcp
+                awa.machines.here.ip = 127.0.0.1
+                awa.machines.here.port = 9
                 awa.services.web.probe = tcp
                 awa.services.web.host = 127.0.0.1
                 awa.services.web.port = 9

@@ -29,11 +29,11 @@ class SecondFaultIT {
 
     /** The hook is on db-3 alone. Its start does not return while a flag exists. */
     private static final String HOOK = """
-            awa.drivers.proxy.kind=script
-            awa.drivers.proxy.leadership=proxy
-            awa.drivers.proxy.timeout=2m
-            awa.drivers.proxy.start=echo start >>hook; while [ -e start-waits ]; do sleep 0.05; done
-            awa.drivers.proxy.stop=echo stop >>hook; [ ! -e stop-fails ]
+            awa.hooks.proxy.kind=script
+            awa.hooks.proxy.leadership=proxy
+            awa.hooks.proxy.timeout=2m
+            awa.hooks.proxy.start=echo start >>hook; while [ -e start-waits ]; do sleep 0.05; done
+            awa.hooks.proxy.stop=echo stop >>hook; [ ! -e stop-fails ]
             """;
 
     @TempDir

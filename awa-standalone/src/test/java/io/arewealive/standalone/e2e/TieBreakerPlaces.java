@@ -61,7 +61,7 @@ interface TieBreakerPlaces extends AutoCloseable {
 
         @Override
         public List<String> settings() {
-            return List.of("awa.witness=file:" + mounted);
+            return List.of("awa.tie-breaker=file:" + mounted);
         }
 
         private Path sibling(String name) {
@@ -136,7 +136,7 @@ interface TieBreakerPlaces extends AutoCloseable {
 
         @Override
         public List<String> settings() {
-            return List.of("awa.witness=" + server.url(), "awa.witness.user=awa");
+            return List.of("awa.tie-breaker=" + server.url(), "awa.tie-breaker.user=awa");
         }
 
         @Override

@@ -3,7 +3,6 @@ package io.arewealive.standalone.elsewhere;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.node.Wording;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Health;
 import io.arewealive.status.NodeState;
@@ -24,11 +23,7 @@ class RemoteStatusTest {
     @Test
     void ordersLocalServerProblemBySeverity() {
         ClusterStatus marked = RemoteStatus.of(
-                Statuses.cluster(List.of(DB_1, DB_2), LOST, KNOWN),
-                "db-2",
-                "db-1 at a:1",
-                "awa server",
-                Wording.COMMANDS);
+                Statuses.cluster(List.of(DB_1, DB_2), LOST, KNOWN), "db-2", "db-1 at a:1", "awa server");
 
         assertEquals(
                 List.of("db-9", "db-2", "cluster"),
@@ -38,15 +33,15 @@ class RemoteStatusTest {
 
     @Test
     void warnsOfLocalServerWhenOthersAreHealthy() {
-        ClusterStatus marked = RemoteStatus.of(
-                Statuses.cluster(List.of(DB_1, DB_2)), "db-2", "db-1 at a:1", "awa server", Wording.COMMANDS);
+        ClusterStatus marked =
+                RemoteStatus.of(Statuses.cluster(List.of(DB_1, DB_2)), "db-2", "db-1 at a:1", "awa server");
 
         assertEquals(Health.WARNING, Health.of(marked));
         assertEquals(marked.nodes(), List.of(DB_1, DB_2));
     }
 
     @Test
-    void adaptsRemediesToThisHost() {
+    void saysWhereRemediesWork() {
         ClusterStatus seen = Statuses.cluster(
                 List.of(DB_1, DB_2),
                 new Problem(Severity.WARNING, "db-2", "left", "delete it with: awa node delete db-2"),
@@ -56,10 +51,8 @@ class RemoteStatusTest {
         assertEquals(
                 List.of(
                         "delete it with: awa node delete db-2 (run the command on " + seen.viewer() + ", not here)",
-                        "add a witness: run there the command that awa join-token create prints on a running server, with --witness"),
-                RemoteStatus.of(seen, "db-2", "db-1 at a:1", "systemctl start awa", Wording.SERVICE_COMMANDS)
-                        .problems()
-                        .stream()
+                        "add a witness: awa server --witness --join a:1"),
+                RemoteStatus.of(seen, "db-2", "db-1 at a:1", "systemctl start awa").problems().stream()
                         .skip(1)
                         .map(Problem::remedy)
                         .toList());
@@ -69,7 +62,6 @@ class RemoteStatusTest {
     void ignoresLocalServerInMaintenance() {
         ClusterStatus seen = Statuses.cluster(List.of(DB_1, Statuses.inMaintenance(DB_2, false)));
 
-        assertEquals(
-                Health.OK, Health.of(RemoteStatus.of(seen, "db-2", "db-1 at a:1", "awa server", Wording.COMMANDS)));
+        assertEquals(Health.OK, Health.of(RemoteStatus.of(seen, "db-2", "db-1 at a:1", "awa server")));
     }
 }

@@ -66,10 +66,10 @@ class MailDriverIT {
                 .set("awa.data", "memory")
                 .set("awa.master", "true")
                 .set("awa.lease", "1m")
-                .set("awa.drivers.people.kind", "mail")
-                .set("awa.drivers.people.url", smtpUrl())
-                .set("awa.drivers.people.from", "AWA <awa@example.com>")
-                .set("awa.drivers.people.to", "ops@example.com, Änne <boss@example.com>")
+                .set("awa.hooks.people.kind", "mail")
+                .set("awa.hooks.people.url", smtpUrl())
+                .set("awa.hooks.people.from", "AWA <awa@example.com>")
+                .set("awa.hooks.people.to", "ops@example.com, Änne <boss@example.com>")
                 .first()
                 .start()) {
             await().atMost(MINUTE).until(() -> smtp.getReceivedMessages().length == 2);

@@ -2,6 +2,7 @@ package io.arewealive.junit;
 
 import io.arewealive.Awa;
 import io.arewealive.config.Setting;
+import io.arewealive.core.settings.FormerNames;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -96,13 +97,13 @@ record ClusterView(Map<String, Awa> running, Network network) {
                 .filter(node -> node.votes().mayVote())
                 .count();
         long count = Math.min(eligible, Long.parseLong(setting(awa, "awa.voters.max")));
-        boolean isPair = eligible == 2 && !setting(awa, "awa.witness").isEmpty();
+        boolean isPair = eligible == 2 && !setting(awa, "awa.tie-breaker").isEmpty();
         return isPair || count % 2 == 1 ? count : count - 1;
     }
 
     private static String setting(Awa awa, String key) {
         return awa.settings().effective().stream()
-                .filter(setting -> setting.key().equals(key))
+                .filter(setting -> FormerNames.current(setting.key()).equals(key))
                 .map(Setting::value)
                 .findFirst()
                 .orElse("");

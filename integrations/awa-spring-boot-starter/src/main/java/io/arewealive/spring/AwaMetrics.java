@@ -5,6 +5,7 @@ import io.arewealive.failover.JobState;
 import io.arewealive.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -60,6 +61,13 @@ record AwaMetrics(Supplier<Awa> awa, Supplier<List<String>> jobNames) implements
         for (Severity severity : Severity.values()) {
             gauge("awa.problems", "Problems in the status of this node", status -> problems(status, severity))
                     .tag("severity", severity.word())
+                    .register(registry);
+        }
+        var counts = new ProblemCounts(awa);
+        for (ProblemCode code : ProblemCode.values()) {
+            Gauge.builder("awa.problem", () -> counts.of(code))
+                    .tags("cluster", awa.get().status().cluster(), "code", code.word())
+                    .description("Problems with this code in the status of this node")
                     .register(registry);
         }
     }

@@ -5,6 +5,7 @@ import io.arewealive.AwaBuilder;
 import io.arewealive.StartException;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
+import io.arewealive.status.RemedyStyle;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,8 @@ final class NodeSetup {
     private static final String APPLICATION_NAME = "spring.application.name";
     private static final String DISCOVERY = "awa.discovery";
     private static final String STORE = "awa.store";
+    private static final String TIE_BREAKER = "awa.tie-breaker";
+    private static final String FORMER_TIE_BREAKER = "awa.witness";
 
     private final ConfigurableEnvironment environment;
     private final ObjectProvider<DataSource> dataSources;
@@ -58,7 +61,7 @@ final class NodeSetup {
     }
 
     private AwaBuilder builder(Launch launch) {
-        AwaBuilder builder = Awa.builder();
+        AwaBuilder builder = Awa.builder().resource(RemedyStyle.class, RemedyStyle.SPRING_PROPERTIES);
         clusterName().ifPresent(name -> builder.set("awa.cluster", name, APPLICATION_NAME));
         // The default of the core would create tables as soon as it has a DataSource and finds the application's
         // EclipseLink.
@@ -70,7 +73,7 @@ final class NodeSetup {
             return builder; // without a start mode, the node loads its classes and does no work
         }
         chooseCluster(builder.failFast(), launch);
-        for (String key : List.of(STORE, "awa.witness")) {
+        for (String key : List.of(STORE, TIE_BREAKER, FORMER_TIE_BREAKER)) {
             if (is(key, "datasource")) {
                 builder.resource(DataSource.class, dataSourceFor(key));
             }
@@ -106,7 +109,7 @@ final class NodeSetup {
             }
         } else if (isOpen && launch != Launch.APPLICATION) {
             settings.keySet()
-                    .removeIf(key -> Stream.of(DISCOVERY, "awa.witness", "awa.bind", "awa.node.host")
+                    .removeIf(key -> Stream.of(DISCOVERY, TIE_BREAKER, FORMER_TIE_BREAKER, "awa.bind", "awa.node.host")
                             .anyMatch(key::startsWith));
         }
     }

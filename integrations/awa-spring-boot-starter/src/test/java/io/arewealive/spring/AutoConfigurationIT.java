@@ -87,7 +87,7 @@ class AutoConfigurationIT {
         "awa.first=false, true, none",
         "awa.enabled=true, true, none",
         "awa.first=true, false, none",
-        "awa.first=true awa.witness=datasource, false, none",
+        "awa.first=true awa.tie-breaker=datasource, false, none",
         "awa.first=true awa.store=datasource, false, datasource"
     })
     void usesDataSourceOnlyForWhatIsConfigured(String properties, boolean discovers, String store) {

@@ -3,6 +3,7 @@ package io.arewealive.spring;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.settings.Catalogue;
+import io.arewealive.core.settings.FormerNames;
 import io.arewealive.core.settings.KeySpec;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
@@ -24,12 +25,12 @@ class MetadataTest {
     void listsAllSettings() throws IOException {
         check(
                 "io/arewealive/spring/settings.txt",
-                Catalogue.all().stream().map(spec -> spec.name() + "\n").collect(Collectors.joining()));
+                Catalogue.withFormerNames().map(spec -> spec.name() + "\n").collect(Collectors.joining()));
     }
 
     @Test
     void describesAllSettingsOfEmbeddedNodes() throws IOException {
-        Stream<JsonObjectBuilder> settings = Catalogue.all().stream()
+        Stream<JsonObjectBuilder> settings = Catalogue.withFormerNames()
                 .filter(spec -> !spec.usedBy().equals("awa-standalone"))
                 .map(spec -> spec.isFamily() ? family(spec) : single(spec));
         JsonObjectBuilder enabled = property(
@@ -62,6 +63,7 @@ class MetadataTest {
         String prefix = spec.name().substring(0, spec.name().indexOf(".NAME."));
         String keys = Catalogue.all().stream()
                 .map(KeySpec::name)
+                .map(name -> prefix.equals(FormerNames.current(prefix)) ? name : FormerNames.former(name))
                 .filter(name -> name.startsWith(prefix + ".NAME."))
                 .map(name -> name.substring(prefix.length() + 1))
                 .collect(Collectors.joining(", "));
@@ -79,7 +81,12 @@ class MetadataTest {
     }
 
     private static JsonObjectBuilder property(String name, String type, String description) {
-        return Json.createObjectBuilder().add("name", name).add("type", type).add("description", description);
+        JsonObjectBuilder property =
+                Json.createObjectBuilder().add("name", name).add("type", type).add("description", description);
+        String current = FormerNames.current(name);
+        return current.equals(name)
+                ? property
+                : property.add("deprecation", Json.createObjectBuilder().add("replacement", current));
     }
 
     private static void check(String resource, String expected) throws IOException {

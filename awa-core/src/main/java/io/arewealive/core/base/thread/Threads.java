@@ -2,6 +2,7 @@ package io.arewealive.core.base.thread;
 
 import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -209,6 +210,7 @@ public final class Threads implements AutoCloseable {
         failures.forEach((what, failure) -> {
             if (nanos.getAsLong() - failure.lastNanos() < SHOWN_NANOS) {
                 found.add(new Problem(
+                        ProblemCode.THREAD_FAILED,
                         Severity.WARNING,
                         node,
                         what + " failed" + (failure.times() == 1 ? "" : " " + failure.times() + " times")

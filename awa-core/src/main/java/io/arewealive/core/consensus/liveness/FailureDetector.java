@@ -247,7 +247,7 @@ public final class FailureDetector {
     public Optional<Transition> unanswered(NodeId id, Now now) {
         long enough = timing.detection().toNanos();
         return peer(id).filter(peer -> peer.isExpected() && now.nanos() - peer.lastHeartbeatNanos() >= enough)
-                .map(peer -> move(peer, NodeState.OFFLINE, "unreachable", now));
+                .map(peer -> move(peer, NodeState.OFFLINE, OfflineReason.UNREACHABLE.text(), now));
     }
 
     /**
@@ -297,7 +297,7 @@ public final class FailureDetector {
         return switch (peer.state()) {
             case LEFT -> move(peer, NodeState.OFFLINE, OfflineReason.DID_NOT_RETURN.text(), now);
             case ONLINE -> move(peer, NodeState.SUSPECT, "silent", now);
-            default -> move(peer, NodeState.OFFLINE, "unreachable", now);
+            default -> move(peer, NodeState.OFFLINE, OfflineReason.UNREACHABLE.text(), now);
         };
     }
 

@@ -6,6 +6,8 @@ public enum OfflineReason {
     PROCESS_ENDED("process ended"),
     /** It is a permanent node that left gracefully long ago. */
     DID_NOT_RETURN("left and did not return"),
+    /** It has been silent for too long. */
+    UNREACHABLE("unreachable"),
     /** Anything else; its text is only shown. */
     OTHER("");
 

@@ -36,6 +36,12 @@ public final class JobCommands {
         return new Command.Write(new KvWrite.Revoke(((JobDecision.ReleaseRun) write).lease()));
     }
 
+    /** Returns a write without its event. */
+    public static KvWrite writeOf(JobDecision.Write write) {
+        Command command = of(write);
+        return command instanceof Command.WriteAndPublish both ? both.write() : ((Command.Write) command).write();
+    }
+
     /** Returns the writes that replace the record of a job, if neither it nor that of its run has changed. */
     static List<KvWrite> store(JobEntry entry, StoredJob job) {
         return List.of(

@@ -8,6 +8,7 @@ import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Remedies;
 import io.arewealive.failover.JobOperation;
 import io.arewealive.internal.NextRun;
 import io.arewealive.kv.KvWrite;
@@ -32,7 +33,7 @@ public record JobOperations(JobSnapshot snapshot, Instant now) {
     public Change change(JobOperation operation, String name, String author) {
         JobEntry entry = snapshot.entries().get(name);
         if (entry == null) {
-            throw new RejectedException("there is no job \"" + name + "\"; list all with awa schedule list");
+            throw new RejectedException("there is no job \"" + name + "\"; list all with ", Remedies.listJobs());
         }
         List<String> earlier = snapshot.earlierVersions();
         if (!earlier.isEmpty() && operation != JobOperation.RESUME) {
@@ -40,7 +41,8 @@ public record JobOperations(JobSnapshot snapshot, Instant now) {
                     + " is too old for operations on jobs; upgrade all nodes");
         }
         if (!entry.isReadable() && operation != JobOperation.FORGET) {
-            throw new RejectedException("a record of the job " + name + " cannot be read; awa status has the remedy");
+            throw new RejectedException(
+                    "a record of the job " + name + " cannot be read; for the remedy see ", Remedies.status());
         }
         List<KvWrite> writes = switch (operation) {
             case RUN_NOW -> request(entry);

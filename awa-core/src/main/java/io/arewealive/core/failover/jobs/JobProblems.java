@@ -4,8 +4,12 @@ import io.arewealive.core.failover.schedule.JobEvents;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.core.records.StoredRecord;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
+import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,15 +26,17 @@ public final class JobProblems {
      *
      * @param conflicts the jobs for which nodes have different schedules, with a description
      */
-    public static List<Problem> of(List<JobStatus> jobs, RecordSnapshot records, Map<String, String> conflicts) {
+    public static List<Problem> of(
+            List<JobStatus> jobs, RecordSnapshot records, Map<String, String> conflicts, Wording wording) {
         List<Problem> problems = new ArrayList<>();
-        jobs.forEach(job -> of(job).ifPresent(problems::add));
-        addUnusable(problems, records, JobRecords.JOBS, StoredRecord::problem);
-        addUnusable(problems, records, JobRecords.RUNS, StoredRecord::problem);
-        addUnusable(problems, records, JobRecords.RUN_LEASES, StoredRecord::problemOfLeased);
+        jobs.forEach(job -> of(job, wording).ifPresent(problems::add));
+        addUnusable(problems, wording, records, JobRecords.JOBS, StoredRecord::problem);
+        addUnusable(problems, wording, records, JobRecords.RUNS, StoredRecord::problem);
+        addUnusable(problems, wording, records, JobRecords.RUN_LEASES, StoredRecord::problemOfLeased);
         conflicts.forEach(
                 (job, schedules) -> problems.add(
                         new Problem(
+                                ProblemCode.SCHEDULES_DIFFER,
                                 Severity.WARNING,
                                 JobEvents.subject(job),
                                 "nodes have different schedules for it, and it runs at the times of each: " + schedules,
@@ -38,34 +44,48 @@ public final class JobProblems {
         return problems;
     }
 
-    private static Optional<Problem> of(JobStatus job) {
+    private static Optional<Problem> of(JobStatus job, Wording wording) {
         String text = job.problem().orElse("");
         return switch (job.state()) {
             case FAILED, LOST ->
                 problem(
+                        job.state() == JobState.LOST ? ProblemCode.JOB_LOST : ProblemCode.JOB_FAILED,
                         job,
                         text,
-                        "see the log of its instance; wait for the next run, or start one with awa schedule run "
-                                + job.name());
-            case RETRYING -> problem(job, text, "see the log of its instance");
-            case OVERDUE -> problem(job, text, "start " + String.join(" or ", job.nodes()) + ", or see the log there");
+                        "see the log of its instance; wait for the next run, or start one with "
+                                + wording.name(Remedies.runJob(job.name())));
+            case RETRYING -> problem(ProblemCode.JOB_FAILED, job, text, "see the log of its instance");
+            case OVERDUE ->
+                problem(
+                        ProblemCode.JOB_OVERDUE,
+                        job,
+                        text,
+                        "start " + String.join(" or ", job.nodes()) + ", or see the log there");
             case HANGING ->
                 problem(
+                        ProblemCode.JOB_HANGING,
                         job,
                         text,
                         "take a thread dump there, and restart that instance; if runs may take so long, give the job a longer time limit");
-            case PAUSED -> problem(job, "it is paused", "to continue: awa schedule resume " + job.name());
+            case PAUSED ->
+                problem(
+                        ProblemCode.JOB_PAUSED,
+                        job,
+                        "it is paused",
+                        "to continue: " + wording.name(Remedies.resumeJob(job.name())));
             case UNREGISTERED ->
                 problem(
+                        ProblemCode.JOB_UNREGISTERED,
                         job,
                         "no instance has this job",
-                        "if it was removed for good: awa schedule forget " + job.name());
+                        "if it was removed for good: " + wording.name(Remedies.forgetJob(job.name())));
             case WAITING, RUNNING, UNKNOWN -> Optional.empty();
         };
     }
 
-    private static Optional<Problem> problem(JobStatus job, String message, String remedy) {
+    private static Optional<Problem> problem(ProblemCode code, JobStatus job, String message, String remedy) {
         return Optional.of(new Problem(
+                code,
                 job.state().isHealthy() ? Severity.INFO : Severity.WARNING,
                 JobEvents.subject(job.name()),
                 message,
@@ -74,16 +94,18 @@ public final class JobProblems {
 
     private static void addUnusable(
             List<Problem> problems,
+            Wording wording,
             RecordSnapshot records,
             RecordType<?> type,
             Function<StoredRecord<?>, Optional<String>> check) {
         records.all(type)
                 .forEach((job, stored) -> check.apply(stored)
                         .ifPresent(why -> problems.add(new Problem(
+                                ProblemCode.RECORD_UNREADABLE,
                                 Severity.WARNING,
                                 JobEvents.subject(job),
                                 "no run starts: " + why,
-                                "delete the record, and a new one is created: awa kv unset --force "
-                                        + type.key(job)))));
+                                "delete the record, and a new one is created: "
+                                        + wording.name(Remedies.deleteRecord(type.key(job)))))));
     }
 }

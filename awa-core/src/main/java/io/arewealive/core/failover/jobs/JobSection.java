@@ -24,7 +24,8 @@ public record JobSection(List<JobStatus> jobs, List<ScheduleStatus> lastRuns, Li
         return JobRecords.existIn(records) ? of(JobEntries.snapshot(records, status, status.quorum()), now) : EMPTY;
     }
 
-    static JobSection of(JobSnapshot snapshot, Instant now) {
+    /** Creates the section from the input of the rules. */
+    public static JobSection of(JobSnapshot snapshot, Instant now) {
         List<JobStatus> jobs = new ArrayList<>();
         List<ScheduleStatus> lastRuns = new ArrayList<>();
         List<RunStatus> runs = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.DriverStatus.DriverState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.Optional;
 
@@ -21,6 +22,7 @@ final class DriverProblems {
                 : "it could not be started: ";
         return driver.problem()
                 .map(why -> new Problem(
+                        isStop(driver) ? ProblemCode.HOOK_NOT_STOPPED : ProblemCode.HOOK_FAILED,
                         isWork && isStop(driver) ? Severity.CRITICAL : Severity.WARNING,
                         "driver " + driver.name(),
                         what + why,
@@ -33,6 +35,7 @@ final class DriverProblems {
         DriverStatus driver = session.status();
         return session.hasStoppedPolling()
                 ? Optional.of(new Problem(
+                        ProblemCode.HOOK_FAILED,
                         Severity.WARNING,
                         "driver " + driver.name(),
                         RemoteHookSession.NOT_POLLING,

@@ -1,10 +1,13 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Optional;
@@ -21,46 +24,54 @@ public final class VacantLeaderships {
      * @param isReportedElsewhere whether the vacancy of a leadership is already reported by another problem
      */
     public static List<Problem> problems(
-            ClusterStatus status, List<LeadershipStatus> leaderships, Predicate<String> isReportedElsewhere) {
+            ClusterStatus status,
+            List<LeadershipStatus> leaderships,
+            Predicate<String> isReportedElsewhere,
+            Wording wording) {
         return leaderships.stream()
                 .filter(each -> status.quorum() && each.leader().isEmpty())
                 .flatMap(each -> each
                         .problem()
-                        .map(reason -> unreadable(each.name(), reason))
-                        .or(() -> isReportedElsewhere.test(each.name()) ? Optional.empty() : vacant(status, each))
+                        .map(reason -> unreadable(each.name(), reason, wording))
+                        .or(() -> isReportedElsewhere.test(each.name())
+                                ? Optional.empty()
+                                : vacant(status, each, wording))
                         .stream())
                 .toList();
     }
 
-    private static Problem unreadable(String name, String reason) {
+    private static Problem unreadable(String name, String reason, Wording wording) {
         return new Problem(
+                ProblemCode.RECORD_UNREADABLE,
                 Severity.WARNING,
                 subject(name),
                 "its leader cannot be determined, and no node takes over: " + reason,
-                "delete the record, and a new one is created: awa kv unset --force "
-                        + LeadershipRecords.HOLDERS.key(name));
+                "delete the record, and a new one is created: "
+                        + wording.name(Remedies.deleteRecord(LeadershipRecords.HOLDERS.key(name))));
     }
 
     /** Candidates that were deleted from the node table do not count, because they do not return. */
-    private static Optional<Problem> vacant(ClusterStatus status, LeadershipStatus leadership) {
+    private static Optional<Problem> vacant(ClusterStatus status, LeadershipStatus leadership, Wording wording) {
         List<NodeStatus> candidates = status.nodes().stream()
                 .filter(node -> leadership.candidates().contains(node.name()))
                 .toList();
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
-        String look = "awa leadership show " + leadership.name();
+        String look = wording.name(Remedies.showLeadership(leadership.name()));
         boolean passes = candidates.stream()
                 .anyMatch(node ->
                         node.state() == NodeState.ONLINE || node.maintenance().isPresent());
         return Optional.of(
                 passes
                         ? new Problem(
+                                ProblemCode.LEADERSHIP_VACANT,
                                 Severity.INFO,
                                 subject(leadership.name()),
                                 "it has no leader at the moment",
                                 "usually resolved within seconds; if it persists, see: " + look)
                         : new Problem(
+                                ProblemCode.LEADERSHIP_VACANT,
                                 Severity.WARNING,
                                 subject(leadership.name()),
                                 "it has no leader: none of its candidates is online ("

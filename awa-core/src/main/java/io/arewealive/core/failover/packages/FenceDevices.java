@@ -11,6 +11,7 @@ import io.arewealive.core.process.NodeExec;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,6 +92,7 @@ final class FenceDevices implements AutoCloseable {
         for (String target : targets) {
             check(target)
                     .ifPresent(why -> found.add(new Problem(
+                            ProblemCode.FENCE_UNAVAILABLE,
                             Severity.WARNING,
                             "fence of " + target,
                             "its packages would be blocked, because it cannot be fenced from " + threads.node() + ": "

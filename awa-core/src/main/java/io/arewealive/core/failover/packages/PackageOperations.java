@@ -6,6 +6,7 @@ import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Remedies;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.Node;
@@ -62,8 +63,9 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
     }
 
     private static RejectedException noPackage(String name) {
-        return new RejectedException("no package is named \"" + name
-                + "\"; list all with awa package status, or create one with awa package init FILE");
+        return new RejectedException(wording ->
+                "no package is named \"" + name + "\"; list all with " + wording.name(Remedies.listPackages())
+                        + ", or create one with " + wording.name(Remedies.definePackage()));
     }
 
     private Optional<String> findNode(PackageChange request) {
@@ -77,8 +79,9 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
 
     private String requireNode(PackageChange request) {
         return findNode(request)
-                .orElseThrow(() -> new RejectedException("no node has the name or id \""
-                        + request.node().orElseThrow() + "\"; list all with: awa node list"));
+                .orElseThrow(() -> new RejectedException(
+                        "no node has the name or id \"" + request.node().orElseThrow() + "\"; list all with: ",
+                        Remedies.listNodes()));
     }
 
     private Change move(PackageChange request, DesiredPackageState desired) {
@@ -91,9 +94,9 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                         .orElse(name);
         var view = new PackageView(name, records, status, now);
         if (!leading.equals(name) && !(request.force() && view.obstacle().isPresent())) {
-            throw new RejectedException(name + " must run on the same node as " + leading
-                    + "; move that package instead: awa package move " + leading + " "
-                    + request.node().orElseThrow());
+            throw new RejectedException(
+                    name + " must run on the same node as " + leading + "; move that package instead: ",
+                    Remedies.movePackage(leading, request.node().orElseThrow()));
         }
         DesiredPackageState moved = desired.movedTo(requireNode(request));
         Optional<HeldLease> absentHolder =
@@ -112,8 +115,10 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                 .filter(each -> each.mayRun() && (each.problem().isPresent() || !isOnline(view, each.node())))
                 .toList();
         if (cleared.isEmpty() && absentHolder.isEmpty() && view.held().isPresent()) {
-            throw new RejectedException(view.held().orElseThrow().holder().name()
-                    + " holds the package and is online: it transfers the package itself, without --force");
+            throw new RejectedException(
+                    view.held().orElseThrow().holder().name()
+                            + " holds the package and is online: it transfers the package itself, without ",
+                    Remedies.forceOption());
         }
         Change change = view.held()
                 .filter(any -> absentHolder.isPresent() || cleared.stream().anyMatch(view::hasLease))
@@ -130,8 +135,10 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
     }
 
     private static RejectedException unverified(String name, String node) {
-        return new RejectedException("it cannot be verified that " + name + " is stopped on " + node
-                + "; make sure that it is, then repeat the command with --force");
+        return new RejectedException(
+                "it cannot be verified that " + name + " is stopped on " + node
+                        + "; make sure that it is, then repeat the command with ",
+                Remedies.forceOption());
     }
 
     private Change delete(String name, boolean force) {
@@ -146,8 +153,8 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
             throw unverified(name, view.describe(view.obstacle().orElseThrow()));
         } else if (LeadershipController.tokenOf(leadership, records) != 0
                 || view.unconfirmed().findAny().isPresent()) {
-            throw new RejectedException("package \"" + name + "\" is not stopped yet; stop it with awa package stop "
-                    + name + ", and delete it when it is halted");
+            throw new RejectedException(wording -> "package \"" + name + "\" is not stopped yet; stop it with "
+                    + wording.name(Remedies.stopPackage(name)) + ", and delete it when it is halted");
         } else {
             writes.add(new KvWrite.RequireRevision(LeadershipController.holderKey(leadership), 0));
         }
@@ -177,8 +184,9 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                 .filter(PackageDefinition::scripted)
                 .isPresent();
         if (hadScript && !definition.scripted()) {
-            throw new RejectedException("package \"" + name
-                    + "\" has a control script; define ip, prefix and netdev there," + " and repeat awa package init");
+            throw new RejectedException(
+                    "package \"" + name + "\" has a control script; define ip, prefix and netdev there, and repeat ",
+                    Remedies.definePackage());
         }
         definition.nodes().forEach(node -> requireNode(PackageChange.move(name, node)));
         new PackageRelations(all).contradiction().ifPresent(why -> {

@@ -1,10 +1,13 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -20,18 +23,19 @@ public final class PackageProblems {
      * Returns the problems to report to operators. Without a quorum, a package without a node is not reported, because that cannot be
      * determined.
      */
-    public static List<Problem> of(List<PackageStatus> packages, RecordSnapshot records, ClusterStatus status) {
+    public static List<Problem> of(
+            List<PackageStatus> packages, RecordSnapshot records, ClusterStatus status, Wording wording) {
         return packages.stream()
                 .filter(each -> status.quorum() || each.state() != PackageState.WAITING)
                 .flatMap(each -> {
                     var view = new PackageView(each.name(), records, status, status.takenAt());
-                    Optional<Problem> worst = twice(view)
-                            .or(() -> rest(each, records, status))
-                            .or(() -> blocked(view))
+                    Optional<Problem> worst = twice(view, wording)
+                            .or(() -> rest(each, records, status, wording))
+                            .or(() -> blocked(view, wording))
                             .or(() -> awaited(view))
-                            .or(() -> problem(each));
+                            .or(() -> problem(each, wording));
                     return Stream.concat(
-                            Stream.of(bound(each, records), worst, overruled(view))
+                            Stream.of(bound(each, records, wording), worst, overruled(view))
                                     .flatMap(Optional::stream),
                             unusableElsewhere(view));
                 })
@@ -44,6 +48,7 @@ public final class PackageProblems {
         machine.stopProblem()
                 .filter(any -> !status.quorum())
                 .ifPresent(why -> problems.add(new Problem(
+                        ProblemCode.PACKAGE_NOT_STOPPED,
                         Severity.CRITICAL,
                         "package " + name,
                         "it is not stopped on " + status.viewer()
@@ -51,6 +56,7 @@ public final class PackageProblems {
                         "stop it there manually")));
         machine.refusal()
                 .ifPresent(why -> problems.add(new Problem(
+                        ProblemCode.PACKAGE_NOT_RECORDED,
                         Severity.CRITICAL,
                         "package " + name,
                         "its state cannot be recorded, so it cannot start or move: " + why,
@@ -67,6 +73,7 @@ public final class PackageProblems {
 
     static Problem unusable(String name, String node, String why) {
         return new Problem(
+                ProblemCode.PACKAGE_UNUSABLE,
                 Severity.WARNING,
                 "package " + name,
                 node + " does not start it: " + why,
@@ -74,44 +81,48 @@ public final class PackageProblems {
     }
 
     /** Reminds operators that the last {@code awa package move} still applies. */
-    private static Optional<Problem> bound(PackageStatus each, RecordSnapshot records) {
+    private static Optional<Problem> bound(PackageStatus each, RecordSnapshot records, Wording wording) {
         return PackageRecords.desiredState(each.name(), records)
                 .move()
                 .map(node -> new Problem(
+                        ProblemCode.PACKAGE_BOUND,
                         Severity.INFO,
                         "package " + each.name(),
-                        "bound to " + node
-                                + " by awa package move: it returns there when that node has been back for 10 s",
-                        "to cancel that: awa package unbind " + each.name()));
+                        "bound to " + node + " by an operator: it returns there when that node has been back for 10 s",
+                        "to cancel that: " + wording.name(Remedies.unbindPackage(each.name()))));
     }
 
-    private static Optional<Problem> rest(PackageStatus each, RecordSnapshot records, ClusterStatus status) {
+    private static Optional<Problem> rest(
+            PackageStatus each, RecordSnapshot records, ClusterStatus status, Wording wording) {
         return PackageRecords.desiredState(each.name(), records)
                 .restAt(status.takenAt())
                 .map(rest -> new Problem(
+                        ProblemCode.MAINTENANCE,
                         Severity.INFO,
                         "package " + each.name(),
                         "in maintenance until " + rest.until().truncatedTo(ChronoUnit.SECONDS)
                                 + (rest.reason().isEmpty() ? "" : " (" + rest.reason() + ")")
                                 + ": it is not checked, and no other node takes over",
-                        "ends automatically, or with: awa maintenance off " + PackageController.LEADERSHIP
-                                + each.name()));
+                        "ends automatically, or with: "
+                                + wording.name(
+                                        Remedies.endMaintenanceFor(PackageController.LEADERSHIP + each.name()))));
     }
 
-    private static Optional<Problem> twice(PackageView view) {
+    private static Optional<Problem> twice(PackageView view, Wording wording) {
         return view.obstacle()
                 .flatMap(other -> view.startedBeside(other.node())
                         .map(holder -> new Problem(
+                                ProblemCode.PACKAGE_RUNS_TWICE,
                                 Severity.CRITICAL,
                                 "package " + view.name(),
                                 "it runs on " + view.nameOf(holder) + ", and may also run on " + view.nameOf(other)
                                         + ": " + other.problem().orElse(PackageSection.UNKNOWN_ON_LOST_NODE),
                                 "stop it on " + view.nameOf(other) + " manually, and check its data; or "
-                                        + force(view))));
+                                        + force(view, wording))));
     }
 
     /** Reports why no other node takes over, except for a failed stop, which the state of the package describes. */
-    private static Optional<Problem> blocked(PackageView view) {
+    private static Optional<Problem> blocked(PackageView view, Wording wording) {
         return view.obstacle()
                 .filter(each -> each.state() != Presence.State.STOP_FAILED
                         || view.row(each.node()).isEmpty())
@@ -124,9 +135,10 @@ public final class PackageProblems {
                             + view.row(each.node())
                                     .map(row -> (view.isLost(row.id()) ? "start " : "see the log of ") + node + "; or ")
                                     .orElse("")
-                            + force(view);
+                            + force(view, wording);
                     if (view.hasLease(each) && each.failedFences() == 0) {
                         return new Problem(
+                                ProblemCode.PACKAGE_BLOCKED,
                                 Severity.CRITICAL,
                                 "package " + view.name(),
                                 node
@@ -134,6 +146,7 @@ public final class PackageProblems {
                                 remedy);
                     }
                     return new Problem(
+                            ProblemCode.PACKAGE_BLOCKED,
                             Severity.CRITICAL,
                             "package " + view.name(),
                             "it may still run on " + node + ", so no other node starts it: "
@@ -155,21 +168,31 @@ public final class PackageProblems {
                         && view.isLost(each.node()))
                 .findFirst()
                 .map(each -> new Problem(
+                        ProblemCode.PACKAGE_NODE_LOST,
                         Severity.WARNING,
                         "package " + view.name(),
                         "its state is unknown, because its node is lost: " + view.nameOf(each),
-                        "wait: another node takes over after awa.lease and "
-                                + each.run()
-                                        .guard()
-                                        .leaseExtension(view.definition())
-                                        .plus(each.run().guard().resetTime())
-                                        .toSeconds()
-                                + " s"));
+                        afterLease(view, each)));
     }
 
-    private static String force(PackageView view) {
-        return (view.status().quorum() ? "" : "restore the quorum, ")
-                + "make sure that it does not run there, and then: awa package move " + view.name() + " NODE --force";
+    private static String afterLease(PackageView view, Presence lost) {
+        if (!view.desired().run()) {
+            return "start that node, which confirms the stop";
+        }
+        if (view.candidates().stream().allMatch(view::isLost)) {
+            return "start that node, or another one that can run the package";
+        }
+        return "wait: another node takes over after awa.lease and "
+                + lost.run()
+                        .guard()
+                        .leaseExtension(view.definition())
+                        .plus(lost.run().guard().resetTime())
+                        .toSeconds()
+                + " s";
+    }
+
+    private static String force(PackageView view, Wording wording) {
+        return "make sure that it does not run there, and then: " + wording.name(Remedies.forceMove(view.name()));
     }
 
     private static Optional<Problem> overruled(PackageView view) {
@@ -179,6 +202,7 @@ public final class PackageProblems {
                         && each.host().incarnation() != 0)
                 .findFirst()
                 .map(each -> new Problem(
+                        ProblemCode.PACKAGE_UNCONFIRMED,
                         Severity.WARNING,
                         "package " + view.name(),
                         "an operator has declared it stopped on " + view.nameOf(each)
@@ -186,21 +210,23 @@ public final class PackageProblems {
                         "repair its stop and status commands there; until then that node does not start it"));
     }
 
-    private static Optional<Problem> problem(PackageStatus each) {
+    private static Optional<Problem> problem(PackageStatus each, Wording wording) {
         String subject = "package " + each.name();
-        String explain = "awa package explain " + each.name();
+        String explain = wording.name(Remedies.explainPackage(each.name()));
         return switch (each.state()) {
             case BLOCKED ->
                 Optional.of(new Problem(
+                        ProblemCode.PACKAGE_NOT_STOPPED,
                         Severity.CRITICAL,
                         subject,
                         "it cannot be stopped on " + each.node().orElse("its node") + ", so no other node takes over: "
                                 + each.problem().orElse(""),
                         "stop it there manually, and it moves within seconds; if the host of "
-                                + each.node().orElse("its node") + " is lost for good: awa package move " + each.name()
-                                + " NODE --force"));
+                                + each.node().orElse("its node") + " is lost for good: "
+                                + wording.name(Remedies.forceMove(each.name()))));
             case WAITING ->
                 Optional.of(new Problem(
+                        ProblemCode.PACKAGE_NOT_RUNNING,
                         Severity.CRITICAL,
                         subject,
                         "no node runs it"
@@ -210,6 +236,7 @@ public final class PackageProblems {
                         "to see which nodes can run it: " + explain));
             case DEGRADED, FAILING, FAILED ->
                 Optional.of(new Problem(
+                        ProblemCode.PACKAGE_FAILED,
                         Severity.WARNING,
                         subject,
                         "it has a problem: " + each.problem().orElse(""),

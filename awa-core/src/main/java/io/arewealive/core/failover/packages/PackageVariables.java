@@ -71,7 +71,7 @@ public final class PackageVariables {
                 time("start_timeout", defaults.start()),
                 time("stop_timeout", defaults.stop()),
                 time("timeout", defaults.status()),
-                time("pace", defaults.pace()),
+                time(find("pace").isPresent() ? "pace" : "status_interval", defaults.pace()),
                 words("preferred_owner"),
                 flag("failback", false),
                 new RestartLimit(

@@ -1,6 +1,8 @@
 package io.arewealive.core.monitoring.action;
 
 import io.arewealive.core.monitoring.service.ServiceInfo;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.heartbeat.StateCode;
 import java.util.Arrays;
 import java.util.Locale;
@@ -59,17 +61,17 @@ public enum ActionType {
     }
 
     /** Returns what an operator can do about an action of this type that went wrong. */
-    public String remedy(long id) {
+    public String remedy(long id, Wording wording) {
+        String cancel = wording.name(Remedies.cancelAction(id));
+        String forget = wording.name(Remedies.forgetAction(id));
         String otherwise = switch (this) {
-            case PROMOTE -> "if you are sure that the service is not a master: awa action cancel " + id;
+            case PROMOTE -> "if you are sure that the service is not a master: " + cancel;
             case DEMOTE ->
-                "if the service remains the master: awa action cancel " + id
-                        + "; if you are sure that it is no longer one: awa action forget " + id;
-            default ->
-                "to continue without it: awa action forget " + id
-                        + "; to remove the actions that wait for it, too: awa action cancel " + id;
+                "if the service remains the master: " + cancel + "; if you are sure that it is no longer one: "
+                        + forget;
+            default -> "to continue without it: " + forget + "; to remove the actions that wait for it, too: " + cancel;
         };
-        return "to run it again: awa action retry " + id + "; " + otherwise;
+        return "to run it again: " + wording.name(Remedies.retryAction(id)) + "; " + otherwise;
     }
 
     /** Returns whether the action completes only when the service responds. */

@@ -84,7 +84,7 @@ public record ActionsSnapshot(
         }
         ActionOrder order = action.order();
         if (order.type() == ActionType.PROMOTE && delay(action).isEmpty()) {
-            return masterRules().promoteRefusal(order.key());
+            return masterRules().promoteRefusal(order.key()).map(MasterRules.Objection::reason);
         }
         if (order.type() == ActionType.DEMOTE
                 && action.when().isEmpty()
@@ -169,8 +169,7 @@ public record ActionsSnapshot(
         long before = former.id();
         return Optional.of(
                 former.isStuck()
-                        ? "for action " + before + ", which went wrong; "
-                                + former.order().type().remedy(before)
+                        ? "for action " + before + ", which went wrong; the status has the remedy"
                         : "for action " + before);
     }
 

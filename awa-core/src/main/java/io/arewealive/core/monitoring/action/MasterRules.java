@@ -3,6 +3,9 @@ package io.arewealive.core.monitoring.action;
 import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.ServiceInfo;
 import io.arewealive.core.monitoring.service.ServiceRecord;
+import io.arewealive.core.remedy.Advice;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import java.util.Collection;
 import java.util.List;
@@ -18,9 +21,14 @@ import java.util.Optional;
  */
 public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> actions) {
 
-    /** What to do about a group with several masters. */
-    public static final String SEVERAL_MASTERS_REMEDY = "demote all but one: awa services demote NAME; if they are"
-            + " independent, give them different values of awa.services.NAME.cluster";
+    /** Why the role of a service must not change now. Only the reason is stored with an action. */
+    public record Objection(String reason, Advice remedy) {}
+
+    /** Returns what to do about a group with several masters. */
+    public static String severalMastersRemedy(Wording wording) {
+        return "demote all but one: " + wording.name(Remedies.demote("NAME"))
+                + "; if they are independent, give them different values of awa.services.NAME.cluster";
+    }
 
     /** Describes a group with several masters. */
     public static String severalMasters(List<String> names) {
@@ -36,29 +44,33 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
     }
 
     /** Returns why no switch to the service with this key may be queued; empty if it may. */
-    public Optional<String> switchRefusal(String key) {
+    public Optional<Objection> switchRefusal(String key) {
         List<String> masters = otherMasters(key);
         if (masters.size() > 1) {
-            return Optional.of(severalMasters(masters) + "; " + SEVERAL_MASTERS_REMEDY);
+            return Optional.of(new Objection(severalMasters(masters), MasterRules::severalMastersRemedy));
         }
         return roleChanges(key).stream()
                 .filter(action -> action.order().counterpart().isPresent() || action.mayHavePromoted())
                 .findFirst()
-                .map(open -> "another change of the master is open: " + describe(open));
+                .map(open -> objection("another change of the master is open", open));
     }
 
     /** Returns why the service with this key must not be promoted now; empty if it may. */
-    public Optional<String> promoteRefusal(String key) {
+    public Optional<Objection> promoteRefusal(String key) {
         return roleChanges(key).stream()
                 .filter(action ->
                         action.mayHavePromoted() && !action.order().key().equals(key))
                 .findFirst()
-                .map(open -> open.order().name() + " may be the master: " + describe(open))
-                .or(() -> otherMasters(key).stream()
-                        .findFirst()
-                        .map(master -> master + " is the master, and must be demoted first; "
-                                + switchRefusal(key)
-                                        .orElse("to replace it: awa services switch " + Level.nameIn(key))));
+                .map(open -> objection(open.order().name() + " may be the master", open))
+                .or(() -> otherMasters(key).stream().findFirst().map(master -> demoteFirst(master, key)));
+    }
+
+    private Objection demoteFirst(String master, String key) {
+        String reason = master + " is the master, and must be demoted first";
+        return switchRefusal(key)
+                .map(other -> new Objection(reason + "; " + other.reason(), other.remedy()))
+                .orElseGet(() ->
+                        new Objection(reason, Advice.of("to replace it: ", Remedies.switchMaster(Level.nameIn(key)))));
     }
 
     /** Returns what a promote waits for before it is known whether it may run; empty for other actions. */
@@ -81,11 +93,13 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
                 .map(other -> "for action " + other.id());
     }
 
-    private static String describe(Action open) {
-        return "action " + open.id() + ", " + open.order().text()
-                + (open.isStuck()
-                        ? ", went wrong; " + open.order().type().remedy(open.id())
-                        : ", is not complete; see awa action list");
+    private static Objection objection(String beginning, Action open) {
+        String reason =
+                beginning + ": action " + open.id() + ", " + open.order().text();
+        return open.isStuck()
+                ? new Objection(
+                        reason + ", went wrong", wording -> open.order().type().remedy(open.id(), wording))
+                : new Objection(reason + ", is not complete", Advice.of("see ", Remedies.listActions()));
     }
 
     private List<String> otherMasters(String key) {

@@ -168,7 +168,7 @@ public final class CheckService implements AutoCloseable {
         unknown.removeAll(all);
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException(
-                    "no node has the name " + String.join(", ", unknown) + "; awa node list shows all");
+                    "no node has the name " + String.join(", ", unknown) + "; the status lists all nodes");
         }
         return terms.nodes().isEmpty() ? all : terms.nodes();
     }

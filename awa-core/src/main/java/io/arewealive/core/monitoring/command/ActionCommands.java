@@ -9,6 +9,9 @@ import io.arewealive.core.monitoring.action.ActionType;
 import io.arewealive.core.monitoring.action.ActionsSnapshot;
 import io.arewealive.core.monitoring.operation.ActionOperations;
 import io.arewealive.core.monitoring.service.Level;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Remedy;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.StateCode;
 import jakarta.json.JsonObject;
@@ -83,8 +86,7 @@ record ActionCommands(ActionOperations operations, Supplier<Instant> clock) {
         try {
             return Long.parseLong(group);
         } catch (NumberFormatException e) {
-            throw CommandException.notUnderstood(
-                    "\"" + group + "\" is not the id of an action; awa action list shows all");
+            throw CommandException.notUnderstood("\"" + group + "\" is not the id of an action, which is a number");
         }
     }
 
@@ -143,8 +145,9 @@ record ActionCommands(ActionOperations operations, Supplier<Instant> clock) {
                 .orElseThrow(() -> CommandException.notUnderstood("\"do_action\" cannot be \"" + word + "\""));
         var order = new ActionOrder(level, type, require(json, "do_group"));
         if (!operations.isKnown(order.key())) {
-            throw CommandException.refused("no " + level.singular() + " has the name \"" + order.name() + "\"; awa "
-                    + level.word() + " status shows all");
+            Remedy list = level == Level.SERVICES ? Remedies.listServices() : Remedies.listMachines();
+            throw new RejectedException(wording -> "no " + level.singular() + " has the name \"" + order.name() + "\"; "
+                    + wording.name(list) + " shows all");
         }
         if (json.keySet().stream().noneMatch(key -> key.startsWith("event_"))) {
             return new ActionRequest(order, false);

@@ -6,6 +6,8 @@ import io.arewealive.core.monitoring.operation.CheckOperations;
 import io.arewealive.core.monitoring.operation.CheckOperations.Silence;
 import io.arewealive.core.monitoring.operation.TargetSelection;
 import io.arewealive.core.monitoring.service.ScheduledCheck;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Remedies;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -93,8 +95,9 @@ record CheckCommands(CheckOperations operations) {
     private JsonObjectBuilder unschedule(CommandRequest request) {
         String name = request.requireGroup();
         if (!request.type().equals(TargetSelection.ALL)) {
-            throw CommandException.refused("a check runs on all nodes or on none: leave out " + request.type()
-                    + "; to silence it there: awa check silence " + name + " " + request.type());
+            throw new RejectedException(
+                    "a check runs on all nodes or on none: leave out " + request.type() + "; to silence it there: ",
+                    Remedies.silenceCheck(name, request.type()));
         }
         operations.unschedule(name);
         return HeartbeatJson.done("the check " + name + " is no longer scheduled");

@@ -1,10 +1,8 @@
 package io.arewealive.core.monitoring.command;
 
 import io.arewealive.ask.Requests;
-import io.arewealive.command.Outcome;
 import io.arewealive.config.Setting;
 import io.arewealive.config.Settings;
-import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.monitoring.action.ActionType;
 import io.arewealive.core.monitoring.check.CheckService;
 import io.arewealive.core.monitoring.operation.ActionOperations;
@@ -13,9 +11,9 @@ import io.arewealive.core.monitoring.operation.OperationContext;
 import io.arewealive.core.monitoring.operation.ServiceOperations;
 import io.arewealive.core.monitoring.operation.TargetSelection;
 import io.arewealive.core.monitoring.service.Level;
-import io.arewealive.core.records.RecordUpdates;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.records.ReplicatedRecords;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.settings.Catalogue;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
@@ -32,9 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** Translates monitoring commands in JSON into operations on behalf of one author. Responds to every input, including invalid ones. Thread-safe. */
 public final class CommandDispatcher {
@@ -47,7 +43,7 @@ public final class CommandDispatcher {
     private final ActionCommands actions;
     private final ServiceOperations services;
     private final CheckCommands checks;
-    private final UnaryOperator<String> wording;
+    private final Wording wording;
 
     /**
      * Gives commands access to the node that executes them.
@@ -81,24 +77,8 @@ public final class CommandDispatcher {
         String renew() throws InterruptedException;
     }
 
-    /**
-     * Creates a dispatcher for one author.
-     *
-     * @param write writes on behalf of the author, and waits for the outcome
-     * @param wording adapts error messages to the kind of node
-     */
-    public CommandDispatcher(
-            CommandContext context,
-            Settings settings,
-            Function<Command, Outcome> write,
-            String author,
-            UnaryOperator<String> wording) {
-        var operations = new OperationContext(
-                context.status(),
-                new RecordUpdates(context.records(), write),
-                context.checks(),
-                context.clock(),
-                author);
+    /** Creates a dispatcher for the author of these operations. */
+    public CommandDispatcher(CommandContext context, Settings settings, OperationContext operations, Wording wording) {
         this.context = context;
         this.settings = settings;
         this.wording = wording;
@@ -120,18 +100,16 @@ public final class CommandDispatcher {
         } catch (CommandException e) {
             return failed(e.code(), String.valueOf(e.getMessage()), command);
         } catch (RejectedException e) {
-            return failed(StateCode.REFUSED, String.valueOf(e.getMessage()), command);
+            return failed(StateCode.REFUSED, e.describe(wording), command);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failed(StateCode.REFUSED, "the node is stopping", command);
         }
     }
 
-    private String failed(StateCode code, String message, JsonObject command) {
+    private static String failed(StateCode code, String message, JsonObject command) {
         return complete(
-                HeartbeatJson.JSON.createObjectBuilder(),
-                HeartbeatJson.result(code, code.text(), wording.apply(message)),
-                command);
+                HeartbeatJson.JSON.createObjectBuilder(), HeartbeatJson.result(code, code.text(), message), command);
     }
 
     private static String complete(JsonObjectBuilder answer, JsonObjectBuilder result, JsonObject command) {

@@ -3,6 +3,7 @@ package io.arewealive.core.monitoring.handler;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public record WorkerProgress(long event, Optional<String> problem) {
         return records.all(RECORDS).entrySet().stream()
                 .flatMap(worker -> worker.getValue().record().flatMap(WorkerProgress::problem).stream()
                         .map(why -> new Problem(
+                                ProblemCode.HANDLER_FAILED,
                                 Severity.WARNING,
                                 "worker " + worker.getKey(),
                                 "it fails and is retried: " + why,

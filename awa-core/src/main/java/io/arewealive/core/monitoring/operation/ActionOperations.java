@@ -16,6 +16,7 @@ import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RecordUpdates.Computed;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.records.StoredRecord;
+import io.arewealive.core.remedy.Remedies;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
@@ -55,8 +56,9 @@ public record ActionOperations(OperationContext context) {
         return context.updates().compute(records -> {
             SortedMap<Long, StoredRecord<Action>> queued = queued(records);
             if (queued.size() + requests.size() > MAX_ACTIONS) {
-                throw new RejectedException(queued.size() + " actions are in the queue, and the maximum is "
-                        + MAX_ACTIONS + "; see awa action list and awa action clear");
+                throw new RejectedException(wording -> queued.size() + " actions are in the queue, and the maximum is "
+                        + MAX_ACTIONS + "; see " + wording.name(Remedies.listActions()) + " and "
+                        + wording.name(Remedies.clearActions()));
             }
             MasterRules rules =
                     RegistrySnapshot.of(records).actionsSnapshot(status, now).masterRules();
@@ -98,10 +100,11 @@ public record ActionOperations(OperationContext context) {
                 .reduce(records.find(ActionRecords.LAST_ID, "").orElse(0L), Math::max);
     }
 
-    static void rejectIf(Optional<String> refusal) {
-        if (refusal.isPresent()) {
-            throw new RejectedException(refusal.get());
-        }
+    static void rejectIf(Optional<MasterRules.Objection> objection) {
+        objection.ifPresent(found -> {
+            throw new RejectedException(
+                    wording -> found.reason() + "; " + found.remedy().in(wording));
+        });
     }
 
     /** An action that replaces a failed one begins like a retry of it. */
@@ -158,7 +161,8 @@ public record ActionOperations(OperationContext context) {
         Instant now = context.clock().get();
         return change(id, "retries", (action, queued) -> {
             if (!action.isStuck()) {
-                throw new RejectedException("action " + id + " has not gone wrong; awa action list shows its state");
+                throw new RejectedException(wording -> "action " + id + " has not gone wrong; "
+                        + wording.name(Remedies.listActions()) + " shows its state");
             }
             long revision = Optional.ofNullable(queued.get(id))
                     .map(StoredRecord::revision)
@@ -224,8 +228,9 @@ public record ActionOperations(OperationContext context) {
             SortedMap<Long, StoredRecord<Action>> queued = queued(records);
             Action action = Optional.ofNullable(queued.get(id))
                     .flatMap(StoredRecord::record)
-                    .orElseThrow(() -> new RejectedException("there is no action " + id
-                            + "; it has completed or was removed. awa action list shows all"));
+                    .orElseThrow(() -> new RejectedException(
+                            wording -> "there is no action " + id + "; it has completed or was removed. "
+                                    + wording.name(Remedies.listActions()) + " shows all"));
             return new Computed<>(
                     action,
                     new Change(

@@ -17,6 +17,7 @@ import io.arewealive.core.monitoring.service.ServiceEvents;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RecordUpdates.Computed;
 import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Remedies;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.maintenance.Maintenance;
@@ -91,11 +92,13 @@ public record CheckOperations(OperationContext context) {
         context.require(records -> {
             long revision = records.revision(ServiceRecords.CHECKS, name);
             if (revision == 0) {
-                throw new RejectedException("no check " + name + " is scheduled; awa check list shows all");
+                throw new RejectedException(wording ->
+                        "no check " + name + " is scheduled; " + wording.name(Remedies.listChecks()) + " shows all");
             }
             ScheduledChecks.dependentOn(records, name).ifPresent(other -> {
-                throw new RejectedException("the check " + other + " depends on " + name
-                        + "; unschedule that one first: awa check unschedule " + other);
+                throw new RejectedException(
+                        "the check " + other + " depends on " + name + "; unschedule that one first: ",
+                        Remedies.unscheduleCheck(other));
             });
             List<KvWrite> writes = new ArrayList<>(List.of(ServiceRecords.CHECKS.deleteAt(revision, name)));
             List<ClusterEventDraft> events = new ArrayList<>();
@@ -168,7 +171,8 @@ public record CheckOperations(OperationContext context) {
             BiFunction<CheckStatus, DesiredServiceState, DesiredServiceState> change) {
         List<CheckStatus> selected = select(name, node).stream().filter(isMeant).toList();
         if (selected.isEmpty()) {
-            throw new RejectedException("none of these checks fails; awa check list shows the state of all");
+            throw new RejectedException(wording ->
+                    "none of these checks fails; " + wording.name(Remedies.listChecks()) + " shows the state of all");
         }
         context.require(records -> {
             RegistrySnapshot registry = RegistrySnapshot.of(records);
@@ -192,14 +196,16 @@ public record CheckOperations(OperationContext context) {
                 .filter(check -> name.equals(TargetSelection.ALL) || name.equals(check.name()))
                 .toList();
         if (named.isEmpty()) {
-            throw new RejectedException((name.equals(TargetSelection.ALL) ? "no check is" : "no check " + name + " is")
-                    + " scheduled; awa check list shows all");
+            throw new RejectedException(
+                    wording -> (name.equals(TargetSelection.ALL) ? "no check is" : "no check " + name + " is")
+                            + " scheduled; " + wording.name(Remedies.listChecks()) + " shows all");
         }
         List<CheckStatus> selected = named.stream()
                 .filter(check -> node.equals(TargetSelection.ALL) || node.equals(check.node()))
                 .toList();
         if (selected.isEmpty()) {
-            throw new RejectedException("no node " + node + " runs it; awa node list shows all nodes");
+            throw new RejectedException(wording ->
+                    "no node " + node + " runs it; " + wording.name(Remedies.listNodes()) + " shows all nodes");
         }
         return selected;
     }

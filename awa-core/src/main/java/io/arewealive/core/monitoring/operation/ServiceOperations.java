@@ -13,6 +13,7 @@ import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
@@ -99,8 +100,9 @@ public record ServiceOperations(OperationContext context) {
                 .filter(service ->
                         service.kind().equals(slave.kind()) && service.cluster().equals(slave.cluster()))
                 .findFirst()
-                .orElseThrow(() -> new RejectedException("there is no master for " + slave.name()
-                        + " to replace; to make it the master: awa services promote " + slave.name()));
+                .orElseThrow(() -> new RejectedException(
+                        "there is no master for " + slave.name() + " to replace; to make it the master: ",
+                        Remedies.promote(slave.name())));
         return sequences.switchMaster(master, slave);
     }
 
@@ -115,7 +117,8 @@ public record ServiceOperations(OperationContext context) {
                 .filter(selection::matches)
                 .toList();
         if (selected.isEmpty()) {
-            throw new RejectedException("no service matches " + selection.text() + "; awa services status shows all");
+            throw new RejectedException(wording -> "no service matches " + selection.text() + "; "
+                    + wording.name(Remedies.listServices()) + " shows all");
         }
         return add(plan.actions(selected, sequences(status)), options);
     }
@@ -132,7 +135,8 @@ public record ServiceOperations(OperationContext context) {
                 .map(InstanceStatus::name)
                 .toList();
         if (selected.isEmpty()) {
-            throw new RejectedException("no instance matches " + selection.text() + "; awa instances status shows all");
+            throw new RejectedException(wording -> "no instance matches " + selection.text() + "; "
+                    + wording.name(Remedies.listMachines()) + " shows all");
         }
         List<String> unable = unable(Level.INSTANCES, type, selected, sequences(status));
         requireAble(Level.INSTANCES, type, unable, selected.size());

@@ -38,7 +38,8 @@ final class CapacityProbe implements Probe, ProbeContext.ContextAware {
 
     private CapacityProbe(PartSettings settings, Source source) {
         this.source = source;
-        this.minimum = settings.find("least", CapacityProbe::requireAmount).orElse(DEFAULT_MINIMUM);
+        this.minimum =
+                Limits.find(settings, "min", CapacityProbe::requireAmount).orElse(DEFAULT_MINIMUM);
     }
 
     private static String requireAmount(String minimum) {

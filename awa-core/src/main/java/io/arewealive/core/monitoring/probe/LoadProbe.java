@@ -64,15 +64,15 @@ final class LoadProbe implements Probe, ProbeContext.ContextAware {
 
         @Override
         public Probe create(PartSettings settings) {
-            double most = settings.find("most", LoadProbe::number).orElse(2.0);
+            double max = Limits.find(settings, "max", LoadProbe::number).orElse(2.0);
             return new LoadProbe(house -> {
                 var machine = ManagementFactory.getOperatingSystemMXBean();
                 int cores = Cores.of(Path.of("/sys/devices/system/cpu/online"), machine.getAvailableProcessors());
                 double load = machine.getSystemLoadAverage() / cores;
-                return load <= most
+                return load <= max
                         ? Optional.empty()
                         : Optional.of(String.format(
-                                java.util.Locale.ROOT, "the load is %.1f for each core, more than %s", load, most));
+                                java.util.Locale.ROOT, "the load is %.1f for each core, more than %s", load, max));
             });
         }
     }
@@ -118,14 +118,14 @@ final class LoadProbe implements Probe, ProbeContext.ContextAware {
 
         @Override
         public Probe create(PartSettings settings) {
-            Duration most = settings.find("most", Units::duration).orElse(Duration.ofSeconds(1));
+            Duration max = Limits.find(settings, "max", Units::duration).orElse(Duration.ofSeconds(1));
             return new LoadProbe(house -> {
                 double off = offset(house.status().get());
-                return Math.abs(off) <= most.toMillis()
+                return Math.abs(off) <= max.toMillis()
                         ? Optional.empty()
                         : Optional.of("the clock is " + Math.round(Math.abs(off)) + " ms "
                                 + (off > 0 ? "behind" : "ahead of") + " those of the other nodes, more than "
-                                + Units.format(most));
+                                + Units.format(max));
             });
         }
 
@@ -151,7 +151,7 @@ final class LoadProbe implements Probe, ProbeContext.ContextAware {
 
         @Override
         public Probe create(PartSettings settings) {
-            int most = settings.find("most", LoadProbe::percent).orElse(90);
+            int max = Limits.find(settings, "max", LoadProbe::percent).orElse(90);
             return new LoadProbe(house -> {
                 long[] stuck = ManagementFactory.getThreadMXBean().findDeadlockedThreads();
                 if (stuck != null) {
@@ -159,9 +159,9 @@ final class LoadProbe implements Probe, ProbeContext.ContextAware {
                 }
                 MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
                 long used = heap.getMax() <= 0 ? 0 : PERCENT * heap.getUsed() / heap.getMax();
-                return used <= most
+                return used <= max
                         ? Optional.empty()
-                        : Optional.of(used + " % of the heap of the node's JVM are in use, more than " + most);
+                        : Optional.of(used + " % of the heap of the node's JVM are in use, more than " + max);
             });
         }
     }

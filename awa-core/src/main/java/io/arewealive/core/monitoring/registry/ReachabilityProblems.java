@@ -5,6 +5,7 @@ import io.arewealive.core.monitoring.service.Prober;
 import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +42,7 @@ final class ReachabilityProblems {
         }
         String more = services.size() > MAX_LISTED ? " and " + (services.size() - MAX_LISTED) + " more" : "";
         return Optional.of(new Problem(
+                ProblemCode.SERVICES_UNREACHABLE,
                 Severity.WARNING,
                 prober.name(),
                 "cannot reach services that another node can reach: "

@@ -5,7 +5,6 @@ import io.arewealive.core.monitoring.action.Action;
 import io.arewealive.core.monitoring.action.ActionProgress.Assignment;
 import io.arewealive.core.monitoring.action.ActionType;
 import io.arewealive.core.monitoring.action.ActionsSnapshot;
-import io.arewealive.core.monitoring.action.MasterRules;
 import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.LocalCheck;
 import io.arewealive.core.monitoring.service.Prober;
@@ -23,15 +22,13 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,14 +44,8 @@ import java.util.stream.Stream;
 /** Assembles the status of services, instances, checks and actions from the replicated records. Thread-safe. */
 public final class ServiceSection {
 
-    /** The maximum number of problems listed individually; the others are summarized. */
-    private static final int MAX_PROBLEMS = 20;
-
-    /** How long the first run of a check may take, including its repair, before a missing result is a problem. */
-    private static final Duration FIRST_RUN_TIMEOUT = Duration.ofMinutes(5);
-
     private final Supplier<Instant> wall;
-    private volatile List<Problem> unreadable = List.of();
+
     private volatile CachedStatus last = new CachedStatus(
             Optional.empty(), Instant.MAX, Instant.MIN, List.of(), List.of(), List.of(), List.of(), List.of());
 
@@ -157,7 +148,7 @@ public final class ServiceSection {
      * available node monitors the resource.
      */
     public Sections addTo(Sections sections, RecordSnapshot records, ClusterStatus status) {
-        unreadable = UnreadableRecords.of(records).problems();
+
         RegistrySnapshot page = RegistrySnapshot.of(records);
         if (page.isEmpty()) {
             return sections;
@@ -257,12 +248,13 @@ public final class ServiceSection {
         }
         return nodes.entrySet().stream()
                 .filter(each -> each.getValue().size() > 1)
-                .limit(MAX_PROBLEMS)
+                .limit(ServiceProblems.MAX_PROBLEMS)
                 .map(each -> {
                     Level level = Level.of(each.getKey());
                     String name = Level.nameIn(each.getKey());
                     String several = each.getValue().values().stream().sorted().collect(Collectors.joining(", "));
                     return new Problem(
+                            ProblemCode.SERVICE_SETTINGS_DIFFER,
                             Severity.WARNING,
                             level.singular() + " " + name,
                             several
@@ -273,9 +265,9 @@ public final class ServiceSection {
                 .toList();
     }
 
-    /** Returns the problems of settings and records found when the status was last assembled. */
+    /** Returns the problems of settings and of reachability that were found when the status was last assembled. */
     public List<Problem> differences() {
-        return Stream.concat(last.differences().stream(), unreadable.stream()).toList();
+        return last.differences();
     }
 
     private static <T> List<T> shown(Level level, List<ResourceStatus> all, Function<ResourceStatus, T> as) {
@@ -378,115 +370,5 @@ public final class ServiceSection {
                 action.is(ActionState.WAITING)
                         ? actions.waitsFor(action).map(what -> "waits " + what)
                         : action.progress().problem());
-    }
-
-    /**
-     * Returns the problems of services, instances, checks and actions. Without a quorum there are none, because that is reported as a
-     * problem of its own.
-     */
-    public List<Problem> problems(Sections sections, boolean quorum) {
-        if (!quorum) {
-            return List.of();
-        }
-        Instant soon = wall.get().minus(FIRST_RUN_TIMEOUT);
-        List<Problem> problems = new ArrayList<>();
-        sections.of(Section.SERVICES).stream()
-                .filter(service -> service.code() != StateCode.RUNNING)
-                .forEach(service -> problems.add(problem(
-                        "service " + service.name(),
-                        service.code(),
-                        service.problem(),
-                        service.cause(),
-                        service.node()
-                                .map(node -> "check " + service.host() + "; " + node + " monitors it")
-                                .orElse("start a node whose settings have awa.services." + service.name()))));
-        sections.of(Section.INSTANCES).stream()
-                .filter(instance -> instance.code() != StateCode.RUNNING && instance.code() != StateCode.STOPPED)
-                .forEach(instance -> problems.add(problem(
-                        "instance " + instance.name(),
-                        instance.code(),
-                        instance.problem(),
-                        instance.cause(),
-                        instance.node()
-                                .map(node -> "check whether " + node + " can reach " + instance.ip())
-                                .orElse("start a node with the provider " + instance.provider()))));
-        sections.of(Section.CHECKS).stream()
-                .filter(check -> check.code() != StateCode.RUNNING)
-                .filter(check ->
-                        check.code() != StateCode.NO_HEARTBEAT || check.since().isBefore(soon))
-                .forEach(check -> problems.add(problem(
-                        "check " + check.name() + " on " + check.node(),
-                        check.code(),
-                        check.problem(),
-                        check.cause(),
-                        "repair it on that node; to acknowledge the problem: awa check ack " + check.name())));
-        List<Problem> listed = summarized(problems);
-        listed.addAll(severalMasters(sections.of(Section.SERVICES)));
-        sections.of(Section.ACTIONS).stream()
-                .filter(action -> action.state() == ActionState.FAILED || action.state() == ActionState.UNKNOWN)
-                .limit(MAX_PROBLEMS)
-                .forEach(action -> listed.add(stuckAction(action)));
-        return listed;
-    }
-
-    private static List<Problem> severalMasters(List<ServiceStatus> services) {
-        Map<List<String>, List<String>> byGroup = new LinkedHashMap<>();
-        for (ServiceStatus service : services) {
-            if (service.role().equals(ServiceInfo.MASTER)) {
-                byGroup.computeIfAbsent(List.of(service.kind(), service.cluster()), unused -> new ArrayList<>())
-                        .add(service.name());
-            }
-        }
-        return byGroup.values().stream()
-                .filter(names -> names.size() > 1)
-                .limit(MAX_PROBLEMS)
-                .map(names -> new Problem(
-                        Severity.CRITICAL,
-                        "services",
-                        MasterRules.severalMasters(names),
-                        MasterRules.SEVERAL_MASTERS_REMEDY))
-                .toList();
-    }
-
-    private static Problem problem(
-            String subject, StateCode code, Optional<String> problem, Optional<String> cause, String remedy) {
-        return new Problem(
-                Severity.of(code, cause),
-                subject,
-                code.text()
-                        + problem.map(what -> ": " + what).orElse("")
-                        + cause.map(why -> " (" + why + ")").orElse(""),
-                remedy);
-    }
-
-    /** Failed actions block those that wait for them. */
-    private static Problem stuckAction(ActionStatus action) {
-        return new Problem(
-                Severity.WARNING,
-                "action " + action.id(),
-                action.action() + " " + action.name() + " went wrong: "
-                        + action.problem().orElse(""),
-                ActionType.find(action.action()).orElseThrow().remedy(action.id()));
-    }
-
-    private static List<Problem> summarized(List<Problem> problems) {
-        List<Problem> listed = new ArrayList<>(problems.subList(0, Math.min(problems.size(), MAX_PROBLEMS)));
-        if (problems.size() > MAX_PROBLEMS) {
-            List<Problem> rest = problems.subList(MAX_PROBLEMS, problems.size());
-            listed.add(new Problem(
-                    rest.stream()
-                            .map(Problem::severity)
-                            .max(Severity::compareTo)
-                            .orElse(Severity.WARNING),
-                    "services",
-                    rest.size() + " more have problems: "
-                            + rest.stream()
-                                    .limit(MAX_PROBLEMS)
-                                    .map(problem -> problem.subject().replace("service ", ""))
-                                    .collect(Collectors.joining(", "))
-                            + (rest.size() > MAX_PROBLEMS ? ", …" : ""),
-                    "list all services: awa services status"));
-        }
-        return listed;
     }
 }

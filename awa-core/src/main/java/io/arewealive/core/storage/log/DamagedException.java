@@ -1,5 +1,7 @@
 package io.arewealive.core.storage.log;
 
+import io.arewealive.core.remedy.StartRemedies;
+import io.arewealive.core.remedy.Wording;
 import java.io.Serial;
 
 /**
@@ -13,14 +15,25 @@ public final class DamagedException extends RuntimeException {
 
     private final String file;
     private final long offset;
+    private final String what;
 
     DamagedException(String file, long offset, String what) {
-        super(file + " is damaged" + (offset < 0 ? "" : " at byte " + offset) + ": " + what
-                + ". Nothing was changed. If other members are running, move the data directory away and start this server with"
-                + " --name NAME --join HOST:PORT --replace: it receives all data from them under a new id. If this was the only copy, keep"
-                + " it and restore the last backup.");
+        this.what = what;
         this.file = file;
         this.offset = offset;
+    }
+
+    @Override
+    public String getMessage() {
+        return describe(Wording.COMMANDS);
+    }
+
+    /** Returns the message for the users of a node. */
+    public String describe(Wording wording) {
+        return file + " is damaged" + (offset < 0 ? "" : " at byte " + offset) + ": " + what
+                + ". Nothing was changed. If other members are running, move the data directory away and "
+                + wording.name(StartRemedies.replaceDamaged())
+                + ": it receives all data from them under a new id. If this was the only copy, keep it and restore the last backup.";
     }
 
     /** Returns the damaged file. */

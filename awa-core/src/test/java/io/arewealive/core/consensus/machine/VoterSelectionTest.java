@@ -105,7 +105,7 @@ class VoterSelectionTest {
                             "cluster",
                             "the loss of n1 would stop all writes until it is back; the loss of n2 would leave a single"
                                     + " copy of new data",
-                            "give both a database or a directory that they reach as awa.witness, or add a witness on a third"
+                            "give both a database or a directory that they reach as awa.tie-breaker, or add a witness on a third"
                                     + " host: awa server --witness --join 127.0.0.1:780" + viewer)),
                     problems);
         }

@@ -53,15 +53,15 @@ class DriversIT {
         server.start();
         String line = "echo \"$1 $AWA_NODE $((AWA_TOKEN > 0)) $MY_VAR\" >>calls";
         try (Awa awa = node().set("awa.master", "true")
-                .set("awa.drivers.proxy.kind", "script")
-                .set("awa.drivers.proxy.shell", "/bin/bash")
-                .set("awa.drivers.proxy.directory", directory.toString())
-                .set("awa.drivers.proxy.environment", "MY_VAR=2")
-                .set("awa.drivers.proxy.start", "set -- start; " + line)
-                .set("awa.drivers.proxy.stop", "set -- stop; " + line)
-                .set("awa.drivers.chat.kind", "webhook")
+                .set("awa.hooks.proxy.kind", "script")
+                .set("awa.hooks.proxy.shell", "/bin/bash")
+                .set("awa.hooks.proxy.directory", directory.toString())
+                .set("awa.hooks.proxy.environment", "MY_VAR=2")
+                .set("awa.hooks.proxy.start", "set -- start; " + line)
+                .set("awa.hooks.proxy.stop", "set -- stop; " + line)
+                .set("awa.hooks.chat.kind", "webhook")
                 .set(
-                        "awa.drivers.chat.url",
+                        "awa.hooks.chat.url",
                         "http://127.0.0.1:" + server.getAddress().getPort() + "/")
                 .start()) {
             await().atMost(MINUTE)
@@ -92,12 +92,11 @@ class DriversIT {
 
     @Test
     void rejectsIncompleteDriverSettingsBeforeStart() throws IOException {
-        assertEquals(
-                "missing setting awa.drivers.proxy.start", refusal(node().set("awa.drivers.proxy.kind", "script")));
+        assertEquals("missing setting awa.hooks.proxy.start", refusal(node().set("awa.hooks.proxy.kind", "script")));
         assertEquals(
                 "there is no driver of the kind \"slack\"; available are log, script, webhook on this class path",
-                refusal(node().set("awa.drivers.proxy.kind", "slack")));
-        assertEquals("missing setting awa.drivers.proxy.kind", refusal(node().set("awa.drivers.proxy.start", "x")));
+                refusal(node().set("awa.hooks.proxy.kind", "slack")));
+        assertEquals("missing setting awa.hooks.proxy.kind", refusal(node().set("awa.hooks.proxy.start", "x")));
     }
 
     private static String refusal(AwaBuilder builder) {

@@ -10,6 +10,7 @@ import io.arewealive.core.failover.schedule.JobSnapshot;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.records.StoredTexts;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.JobOperation;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.Schedule;
@@ -160,7 +161,7 @@ class JobOperationsTest {
     }
 
     private Problem problem() {
-        return JobProblems.of(cluster.shown().jobs(), RecordSnapshot.of(cluster.store), Map.of())
+        return JobProblems.of(cluster.shown().jobs(), RecordSnapshot.of(cluster.store), Map.of(), Wording.COMMANDS)
                 .get(0);
     }
 }

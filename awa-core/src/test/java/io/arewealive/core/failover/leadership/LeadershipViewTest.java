@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
@@ -108,7 +109,8 @@ class LeadershipViewTest {
                 VacantLeaderships.problems(
                         statusWith(true, NodeState.OFFLINE),
                         LeadershipView.of(RecordSnapshot.of(store), true).leaderships(),
-                        "report"::equals),
+                        "report"::equals,
+                        Wording.COMMANDS),
                 "another problem already reports it");
     }
 
@@ -132,7 +134,8 @@ class LeadershipViewTest {
         return VacantLeaderships.problems(
                 statusWith(quorum, states),
                 LeadershipView.of(RecordSnapshot.of(store), quorum).leaderships(),
-                name -> false);
+                name -> false,
+                Wording.COMMANDS);
     }
 
     /** Returns a cluster status in which db-1, db-2 … are in these states. */

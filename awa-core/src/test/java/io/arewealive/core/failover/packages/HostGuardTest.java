@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.Problem;
@@ -120,7 +121,8 @@ class HostGuardTest {
                 PackageProblems.of(
                                 List.of(cluster.shown()),
                                 cluster.records(),
-                                cluster.view().status())
+                                cluster.view().status(),
+                                Wording.COMMANDS)
                         .stream()
                         .map(Problem::remedy)
                         .toList());

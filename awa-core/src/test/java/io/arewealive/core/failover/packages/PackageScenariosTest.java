@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.packages.SimCluster.Fence;
 import io.arewealive.core.failover.packages.SimHost.Behavior;
 import io.arewealive.core.failover.packages.SimHost.Word;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
@@ -93,7 +94,11 @@ class PackageScenariosTest {
 
         assertLinesMatch(
                 List.of("start n1; or restore the quorum, .* --force"),
-                PackageProblems.of(List.of(cluster.shown()), cluster.records(), cluster.status(cluster.hosts.get(1)))
+                PackageProblems.of(
+                                List.of(cluster.shown()),
+                                cluster.records(),
+                                cluster.status(cluster.hosts.get(1)),
+                                Wording.COMMANDS)
                         .stream()
                         .map(Problem::remedy)
                         .toList());

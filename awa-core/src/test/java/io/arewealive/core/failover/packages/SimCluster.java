@@ -12,6 +12,7 @@ import io.arewealive.core.records.RecordCache;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.kv.KvChange;
@@ -204,7 +205,7 @@ final class SimCluster {
     }
 
     List<String> criticalProblems() {
-        return PackageProblems.of(List.of(shown()), records(), view().status()).stream()
+        return PackageProblems.of(List.of(shown()), records(), view().status(), Wording.COMMANDS).stream()
                 .filter(problem -> problem.severity() == Severity.CRITICAL)
                 .map(Problem::message)
                 .toList();

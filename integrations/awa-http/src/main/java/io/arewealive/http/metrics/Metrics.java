@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 
 /** The metrics of the cluster as one node observes it. They come from its published status, so they need no quorum. */
 public final class Metrics {
@@ -45,6 +48,14 @@ public final class Metrics {
                     "severity",
                     severity.word());
         }
+        out.gauge("awa_problem", "Number of problems with this code and severity; absent if there is none.");
+        status.problems().stream()
+                .collect(Collectors.groupingBy(
+                        problem -> List.of(
+                                problem.code().word(), problem.severity().word()),
+                        LinkedHashMap::new,
+                        Collectors.counting()))
+                .forEach((kind, count) -> out.sample(count, "code", kind.get(0), "severity", kind.get(1)));
         out.gauge("awa_quorum", "1 if the viewer knows a leader that a majority of the voters follows.")
                 .sample(status.quorum());
         out.gauge("awa_synced", "1 if the viewer has caught up and follows a leader.")

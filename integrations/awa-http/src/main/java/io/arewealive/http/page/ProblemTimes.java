@@ -3,6 +3,7 @@ package io.arewealive.http.page;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import java.time.Instant;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ final class ProblemTimes {
 
     /** Returns the time; empty if the status does not contain it. */
     Optional<Instant> since(Problem problem) {
-        return problem.message().startsWith("no quorum")
+        return problem.code() == ProblemCode.NO_QUORUM
                 ? quorumLost
                 : Optional.ofNullable(bySubject.get(problem.subject()));
     }

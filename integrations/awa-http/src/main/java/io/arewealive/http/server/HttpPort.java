@@ -3,10 +3,10 @@ package io.arewealive.http.server;
 import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.config.Setting;
-import io.arewealive.face.FaceContext;
 import io.arewealive.face.ServerTls;
 import io.arewealive.http.StatusHandler;
 import io.arewealive.node.Node;
+import io.arewealive.spi.ExtensionContext;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -29,17 +29,17 @@ final class HttpPort {
     private static final String PASSWORD = ".password";
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
-    private final FaceContext context;
+    private final ExtensionContext context;
     private final String bind;
     private final int port;
 
-    private HttpPort(FaceContext context) {
+    private HttpPort(ExtensionContext context) {
         this.context = context;
         this.bind = context.setting("awa.http.bind").orElse("127.0.0.1");
         this.port = Integer.parseInt(context.setting("awa.http.port").orElseThrow());
     }
 
-    static AutoCloseable open(FaceContext context) {
+    static AutoCloseable open(ExtensionContext context) {
         return new HttpPort(context).open();
     }
 

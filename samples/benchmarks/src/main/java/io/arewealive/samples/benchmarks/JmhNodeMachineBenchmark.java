@@ -1,5 +1,6 @@
 package io.arewealive.samples.benchmarks;
 
+import io.arewealive.status.RemedyStyle;
 import io.arewealive.command.CommandId;
 import io.arewealive.core.consensus.machine.NodeMachine;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
@@ -131,7 +132,7 @@ public class JmhNodeMachineBenchmark {
                 "jmh",
                 "0",
                 "",
-                "loopback",
+                "loopback", RemedyStyle.COMMANDS,
                 IncarnationHistory.of(1),
                 List.of(),
                 NodeSetup.Arrival.PLAIN,

@@ -61,10 +61,10 @@ class CustomDriversIT {
     void masterUpdatesOnlyItsRecordAndRetries() throws IOException {
         dns.failNext(1);
         try (Awa awa = node("dns")
-                .set("awa.drivers.dns.kind", "dns")
-                .set("awa.drivers.dns.url", dns.url().toString())
-                .set("awa.drivers.dns.password", "secret-1")
-                .set("awa.drivers.dns.settings", "name=www.example.com,value=10.0.0.1,ttl=60,proxied=false")
+                .set("awa.hooks.dns.kind", "dns")
+                .set("awa.hooks.dns.url", dns.url().toString())
+                .set("awa.hooks.dns.password", "secret-1")
+                .set("awa.hooks.dns.settings", "name=www.example.com,value=10.0.0.1,ttl=60,proxied=false")
                 .start()) {
             await().atMost(TIMEOUT)
                     .until(() ->

@@ -4,8 +4,11 @@ import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.PeerFacts;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.StartRemedies;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.Comparator;
 import java.util.Map;
@@ -37,7 +40,7 @@ public final class CapacityCheck {
         long fits = smallest.facts().maxStoreBytes() >> 20;
         return wanted.key() + ": \"" + wanted.value() + "\" is more than the heap of " + name + " can hold: "
                 + (fits > 0 ? "set it to " + fits + "MiB at most, or " : "") + "give " + name
-                + " more first (-Xmx; for awa server in AWA_JAVA_OPTS)";
+                + " more first (-Xmx" + context.name(StartRemedies.heapNote()) + ")";
     }
 
     /** Returns the problem of another node whose heap is too small; empty if there is none. */
@@ -50,12 +53,14 @@ public final class CapacityCheck {
                 .factsOf(node.id())
                 .filter(facts -> facts.maxStoreBytes() < bytes && !node.id().equals(context.self()))
                 .map(facts -> new Problem(
+                        ProblemCode.HEAP_TOO_SMALL,
                         Severity.WARNING,
                         node.name(),
                         "its heap holds a key-value store of " + (facts.maxStoreBytes() >> 20)
                                 + "MiB, and awa.kv.max-bytes is " + configured,
-                        "give it a larger one (-Xmx; for awa server in AWA_JAVA_OPTS), its own status says how large;"
-                                + " or lower the setting with awa config set awa.kv.max-bytes"));
+                        "give it a larger one (-Xmx" + context.name(StartRemedies.heapNote())
+                                + "), its own status says how large;" + " or lower the setting with "
+                                + context.name(Remedies.changeSetting(ReplicatedSettings.KV_BYTES))));
     }
 
     /** Returns the configured size. The default counts as 0, because it is not checked. */

@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.step.Input;
 import io.arewealive.event.EventType;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.List;
@@ -94,6 +95,7 @@ public final class Epochs {
         conflictingNodes
                 .keySet()
                 .forEach(node -> found.add(new Problem(
+                        ProblemCode.RECOVERED_TWICE,
                         Severity.CRITICAL,
                         context.nameOf(node),
                         describeConflict(node),

@@ -14,6 +14,9 @@ import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.core.remedy.Remedy;
+import io.arewealive.core.remedy.SharedTexts;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.event.EventType;
 import io.arewealive.maintenance.MaintenanceWindow;
 import io.arewealive.node.Node;
@@ -205,7 +208,8 @@ public final class MachineContext {
     }
 
     /** Records why the cluster does not admit this node. The node may ask again. */
-    public void refused(String why) {
+    public void refused(String text) {
+        String why = SharedTexts.in(setup.remedyStyle(), text);
         if (!member.refusal().equals(Optional.of(why))) {
             member.refused(why);
             localEvents.add(
@@ -216,6 +220,16 @@ public final class MachineContext {
                     Map.of("problem", why));
             changes.changedNow();
         }
+    }
+
+    /** Returns how this node names remedies now. */
+    public Wording wording() {
+        return new Wording(setup.remedyStyle(), raft().quorum());
+    }
+
+    /** Returns the text of a remedy for the users of this node. */
+    public String name(Remedy remedy) {
+        return wording().name(remedy);
     }
 
     /** Excludes this node from the cluster: it sends nothing until it is restarted. */

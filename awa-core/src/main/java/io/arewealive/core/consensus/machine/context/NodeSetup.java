@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.RemedyStyle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.function.Function;
  * @param software the version of AWA
  * @param home the data directory, as written in commands; empty if the node stores no data
  * @param security the value shown in the status: {@code loopback}, {@code tls} or {@code insecure}
+ * @param remedyStyle how messages name operations
  * @param starts the current start of this node and the previous ones
  * @param join the addresses through which to join
  * @param arrival how a node without a cluster gets one
@@ -36,6 +38,7 @@ public record NodeSetup(
         String software,
         String home,
         String security,
+        RemedyStyle remedyStyle,
         IncarnationHistory starts,
         List<String> join,
         Arrival arrival,
@@ -130,6 +133,7 @@ public record NodeSetup(
                 software,
                 home,
                 security,
+                remedyStyle,
                 starts,
                 join,
                 arrival,

@@ -45,7 +45,6 @@ public final class ProtocolVersions {
                         .findFirst()
                         .map(node -> node.name()
                                 + " runs an older version of AWA, which does not support this yet; upgrade"
-                                + " all nodes first, or delete a node that does not return (awa node"
-                                + " delete)");
+                                + " all nodes first, or delete a node that does not return");
     }
 }

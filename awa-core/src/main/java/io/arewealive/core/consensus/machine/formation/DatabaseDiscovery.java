@@ -22,6 +22,7 @@ import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.List;
@@ -313,8 +314,11 @@ public final class DatabaseDiscovery implements MachinePart {
         return fencing()
                 .or(this::failureProblem)
                 .or(() -> obstacle.filter(unused -> !context.raft().quorum())
-                        .map(waiting ->
-                                problem(Severity.WARNING, waiting.reason(), waiting.remedy() + loopbackHint())));
+                        .map(waiting -> problem(
+                                ProblemCode.FORMATION_WAITS,
+                                Severity.WARNING,
+                                waiting.reason(),
+                                waiting.remedy() + loopbackHint())));
     }
 
     private String loopbackHint() {
@@ -326,30 +330,37 @@ public final class DatabaseDiscovery implements MachinePart {
     private Optional<Problem> fencing() {
         if (entries.isForeign()) {
             return fenced(
+                    ProblemCode.FOREIGN_CLUSTER,
                     Severity.CRITICAL,
                     "the database names another cluster " + context.setup().cluster() + " than its data directory",
                     "to join that cluster, restart this node with an empty data directory; to keep both, rename one (awa.cluster)");
         }
         if (entries.isSuperseded()) {
-            return fenced(Severity.WARNING, "the cluster is continuing in a new epoch", "it joins that automatically");
+            return fenced(
+                    ProblemCode.SELF_FENCED,
+                    Severity.WARNING,
+                    "the cluster is continuing in a new epoch",
+                    "it joins that automatically");
         }
         return setup.recover()
                         && context.member().inCluster()
                         && !context.raft().membership().isOpen()
                         && selfFencing.isRequired(timeout)
                 ? fenced(
+                        ProblemCode.SELF_FENCED,
                         Severity.CRITICAL,
                         "it reaches neither the database nor all other nodes, which may continue without it (awa.discovery.recover)",
                         "restore the connection to the database or to the missing nodes")
                 : Optional.empty();
     }
 
-    private static Optional<Problem> fenced(Severity severity, String reason, String remedy) {
-        return Optional.of(problem(severity, "this node takes no part in decisions: " + reason, remedy));
+    private static Optional<Problem> fenced(ProblemCode code, Severity severity, String reason, String remedy) {
+        return Optional.of(problem(code, severity, "this node takes no part in decisions: " + reason, remedy));
     }
 
     private Problem unavailable(String reason) {
         return problem(
+                ProblemCode.DATABASE_UNAVAILABLE,
                 Severity.WARNING,
                 "the table awa_discovery cannot be used: " + reason,
                 !context.raft().membership().has(QuorumRule.MAJORITY)
@@ -358,7 +369,7 @@ public final class DatabaseDiscovery implements MachinePart {
                         : "fix the cause; until then a running cluster continues, but new instances cannot join");
     }
 
-    private static Problem problem(Severity severity, String message, String remedy) {
-        return new Problem(severity, "discovery", message, remedy);
+    private static Problem problem(ProblemCode code, Severity severity, String message, String remedy) {
+        return new Problem(code, severity, "discovery", message, remedy);
     }
 }

@@ -4,6 +4,7 @@ import io.arewealive.core.consensus.bootstrap.BootstrapConsensus;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.remedy.StartRemedies;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -44,9 +45,9 @@ final class FirstNode {
         if (!decided) {
             decided = true;
             context.expelled("a cluster named " + context.setup().cluster() + " already exists at " + place
-                    + ", so this node does not bootstrap a second one; if this node has lost its data, start it once with"
-                    + " --replace --join " + place + " (awa.node.replace=true, awa.join=" + place
-                    + "), or choose another name for a new cluster (awa.cluster)");
+                    + ", so this node does not bootstrap a second one; if this node has lost its data, "
+                    + context.name(StartRemedies.replaceAt(place))
+                    + ", or choose another name for a new cluster (awa.cluster)");
         }
     }
 

@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,6 +75,7 @@ public final class JoinStatus {
     public Optional<Problem> problem() {
         return isWaiting()
                 ? Optional.of(new Problem(
+                        ProblemCode.NOT_JOINED,
                         Severity.WARNING,
                         context.setup().self().name(),
                         "this node has not joined a cluster yet: " + reason(),
@@ -137,7 +139,7 @@ public final class JoinStatus {
 
     /** Returns the mismatch with another node, if this node is isolated: its own keys or cluster name may be wrong. */
     public Optional<Problem> mismatch() {
-        return isAlone() ? refusedPeers.mismatch() : Optional.empty();
+        return isAlone() ? refusedPeers.mismatch(context.wording()) : Optional.empty();
     }
 
     /** Returns an address in {@code awa.join} that differs from the one of this node only in its port, if the list does not contain this node. */

@@ -1,7 +1,10 @@
 package io.arewealive.core.consensus.machine.formation;
 
 import io.arewealive.core.consensus.step.RefusalCause;
+import io.arewealive.core.remedy.StartRemedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,9 +26,6 @@ public final class RefusedPeers {
     private static final int MAX_CAUSES = 16;
     private static final String OTHER_PEERS = "other peers";
     private static final int MAX_TEXT_LENGTH = 300;
-    private static final String OWN_KEYS_REMEDY =
-            "copy cluster.p12 and cluster.password to this node from one in the cluster"
-                    + " (awa init --from); a server with keys reloads them within seconds, without a restart";
 
     private final Map<String, Refusal> byCause = new LinkedHashMap<>();
     private final Map<String, Report> reportedByKind = new HashMap<>();
@@ -55,12 +55,17 @@ public final class RefusedPeers {
             return RefusalCause.of(why) == RefusalCause.NO_KEYS;
         }
 
-        private String remedy(boolean isJoined) {
+        private String remedy(Wording wording, boolean isAlone, boolean isJoined) {
+            String note = wording.name(StartRemedies.copyKeysNote());
             if (isAboutMissingKeys()) {
-                return "set awa.security.keystore on this node to the keys of its cluster (awa init --from), or find"
-                        + " out who that is";
+                return "set awa.security.keystore on this node to the keys of its cluster" + note
+                        + ", or find out who that is";
             }
-            if (isAboutName() && isJoined) {
+            if (isAboutKeys() && isAlone) {
+                return "copy cluster.p12 and cluster.password to this node from one in the cluster" + note
+                        + "; a server with keys reloads them within seconds, without a restart";
+            }
+            if (isAboutName() && isJoined && !isAlone) {
                 return "find out what runs there; it has the address of a node of this cluster";
             }
             if (isAboutName()) {
@@ -68,7 +73,7 @@ public final class RefusedPeers {
             }
             if (RefusalCause.of(why) == RefusalCause.ANOTHER_CLUSTER) {
                 return "two clusters have this name: rename one of them (awa.cluster), or stop the servers of"
-                        + " the one that should not exist, and start them with empty data directories and --join";
+                        + " the one that should not exist, and " + wording.name(StartRemedies.joinWithoutData());
             }
             return isAboutKeys()
                     ? "give that node the cluster's cluster.p12, or find out who it is"
@@ -113,31 +118,29 @@ public final class RefusedPeers {
      * @param isAlone whether this node hears no other node, so that its own keys are probably wrong
      * @param isJoined whether this node is in a cluster
      */
-    public void problems(List<Problem> found, long nowNanos, boolean isAlone, boolean isJoined) {
+    public void problems(List<Problem> found, Wording wording, long nowNanos, boolean isAlone, boolean isJoined) {
         expire(nowNanos);
         for (Refusal refusal : byCause.values()) {
             String repetitions = refusal.count > 1 ? " (" + refusal.count + " times)" : "";
             found.add(new Problem(
+                    ProblemCode.MESSAGES_REFUSED,
                     Severity.WARNING,
                     "network",
                     "refused messages from " + refusal.from + ": " + refusal.why + repetitions,
-                    isAlone && refusal.isAboutKeys() && !refusal.isAboutMissingKeys()
-                            ? OWN_KEYS_REMEDY
-                            : refusal.remedy(isJoined && !isAlone)));
+                    refusal.remedy(wording, isAlone, isJoined)));
         }
     }
 
     /** For an isolated node, returns a peer that it refuses, or that refuses it, because of different keys or cluster names. */
-    Optional<Problem> mismatch() {
+    Optional<Problem> mismatch(Wording wording) {
         return byCause.values().stream()
                 .filter(refusal -> refusal.isAboutKeys() || refusal.isAboutName())
                 .map(refusal -> new Problem(
+                        ProblemCode.NODE_ISOLATED,
                         Severity.WARNING,
                         "network",
                         "cannot communicate with " + refusal.from + ": " + refusal.why,
-                        refusal.isAboutKeys() && !refusal.isAboutMissingKeys()
-                                ? OWN_KEYS_REMEDY
-                                : refusal.remedy(false)))
+                        refusal.remedy(wording, true, false)))
                 .findFirst();
     }
 

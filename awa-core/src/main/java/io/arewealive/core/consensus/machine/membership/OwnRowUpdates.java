@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.state.ClusterState.Applied;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.remedy.SharedTexts;
 import io.arewealive.node.Node;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -83,7 +84,9 @@ public final class OwnRowUpdates {
         }
         pendingCommand = Optional.empty();
         Optional<String> before = refusal;
-        refusal = applied.outcome().filter(outcome -> !outcome.isDone()).map(Outcome::message);
+        refusal = applied.outcome()
+                .filter(outcome -> !outcome.isDone())
+                .map(outcome -> SharedTexts.in(context.setup().remedyStyle(), outcome.message()));
         refusal.filter(message -> !refusal.equals(before))
                 .ifPresent(message -> context.emit(new Effect.LogLine(
                         Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));

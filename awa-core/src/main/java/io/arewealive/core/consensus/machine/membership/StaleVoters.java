@@ -16,6 +16,7 @@ import io.arewealive.core.consensus.state.NodeProgress;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.core.remedy.SharedTexts;
 import io.arewealive.event.EventType;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Severity;
@@ -218,7 +219,13 @@ public final class StaleVoters implements MachinePart {
         String message = "the data directory of " + name + " is an older copy: " + reason
                 + ". It lacks votes and acknowledgements given since, so it is excluded. Start it with an empty data directory, --name "
                 + name + " and --replace (awa.node.replace=true); it then fetches everything from the others";
-        context.localEvents().add(EventType.DEGRADED, Severity.CRITICAL, name, message, Map.of("problem", reason));
+        context.localEvents()
+                .add(
+                        EventType.DEGRADED,
+                        Severity.CRITICAL,
+                        name,
+                        SharedTexts.in(context.setup().remedyStyle(), message),
+                        Map.of("problem", reason));
         context.emit(new Effect.Send(
                 from, new Message.JoinReply(context.state().clusterId(), Message.JoinResult.OLD, message)));
     }

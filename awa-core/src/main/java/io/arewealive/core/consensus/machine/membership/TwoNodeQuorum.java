@@ -18,6 +18,7 @@ import io.arewealive.core.consensus.step.TieBreakerRecord;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.List;
@@ -418,26 +419,29 @@ public final class TwoNodeQuorum implements MachinePart {
                     && !context.member().tieBreaker().isReached();
             return problem.filter(unused -> isWanted)
                     .map(reason -> problem(
+                            ProblemCode.TIE_BREAKER_UNAVAILABLE,
                             Severity.WARNING,
-                            "the tie-breaker (awa.witness) cannot be reached, and without it two nodes cannot replace each other: "
+                            "the tie-breaker (awa.tie-breaker) cannot be reached, and without it two nodes cannot replace each other: "
                                     + reason,
                             REPAIR_REMEDY));
         }
         String name = context.nameOf(other.get());
         if (!context.member().tieBreaker().isReached()) {
             return problem.map(reason -> problem(
+                    ProblemCode.TIE_BREAKER_UNAVAILABLE,
                     Severity.WARNING,
                     (isAvailable(other.get())
                                     ? "the loss of " + name
-                                            + " would stop all writes, because the tie-breaker (awa.witness) cannot be reached: "
+                                            + " would stop all writes, because the tie-breaker (awa.tie-breaker) cannot be reached: "
                                     : "without " + name
-                                            + " this node depends on the tie-breaker (awa.witness), which cannot be reached: ")
+                                            + " this node depends on the tie-breaker (awa.tie-breaker), which cannot be reached: ")
                             + reason,
                     REPAIR_REMEDY));
         }
         String start = "start " + name + RECOVERY_REMEDY + context.setup().recovery();
         if (isRecordOutdated()) {
             return Optional.of(problem(
+                    ProblemCode.TIE_BREAKER_OUTDATED,
                     Severity.CRITICAL,
                     "the tie-breaker has an outdated record, as after a restore from a backup: no node continues alone based on it",
                     highest.flatMap(TieBreakerRecord::alone)
@@ -447,6 +451,7 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         if (isOutdatedCopy()) {
             return Optional.of(problem(
+                    ProblemCode.DATA_OUTDATED,
                     Severity.CRITICAL,
                     "the tie-breaker knows a later start of this node than its data directory does: this node does not continue alone",
                     start));
@@ -454,6 +459,7 @@ public final class TwoNodeQuorum implements MachinePart {
         Optional<TieBreakerRecord> ofBoth = record.filter(it -> isAbout(it, other.get()));
         if (ofBoth.isEmpty() && isAvailable(other.get())) {
             return Optional.of(problem(
+                    ProblemCode.NO_REDUNDANCY,
                     Severity.INFO,
                     "the loss of " + name
                             + " would stop all writes: the tie-breaker has no record of these two nodes yet",
@@ -462,6 +468,7 @@ public final class TwoNodeQuorum implements MachinePart {
         Optional<NodeId> named = ofBoth.flatMap(TieBreakerRecord::alone);
         if (named.equals(other) && !follows(other.get())) {
             return Optional.of(problem(
+                    ProblemCode.OTHER_NODE_DECIDES,
                     Severity.CRITICAL,
                     "this node decides nothing, because the other one continues alone according to the tie-breaker: "
                             + name,
@@ -470,6 +477,7 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         return named.filter(it -> isAvailable(other.get()))
                 .map(it -> problem(
+                        ProblemCode.NO_REDUNDANCY,
                         Severity.INFO,
                         "the loss of " + context.nameOf(it)
                                 + " would stop all writes: the other node does not have everything yet that was"
@@ -477,8 +485,8 @@ public final class TwoNodeQuorum implements MachinePart {
                         "wait a moment"));
     }
 
-    private static Problem problem(Severity severity, String message, String remedy) {
-        return new Problem(severity, "witness", message, remedy);
+    private static Problem problem(ProblemCode code, Severity severity, String message, String remedy) {
+        return new Problem(code, severity, "witness", message, remedy);
     }
 
     /** Returns whether the record contains a start of this node that its data directory does not know. */

@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.machine.ring;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class OverloadBackoff {
     /** Returns the problem for the status while the extra time applies. */
     public static Optional<Problem> problem(MachineContext context) {
         return isActive(context)
-                ? Optional.of(new Problem(Severity.WARNING, "cluster", MESSAGE, REMEDY))
+                ? Optional.of(new Problem(ProblemCode.DETECTION_SLOWED, Severity.WARNING, "cluster", MESSAGE, REMEDY))
                 : Optional.empty();
     }
 

@@ -1,6 +1,9 @@
 package io.arewealive.core.consensus.machine.status;
 
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +15,7 @@ import java.util.Optional;
 final class KeyExpiry {
 
     private static final Duration WARNING_PERIOD = Duration.ofDays(60);
-    private static final String REMEDY = "renew the keys of all nodes with: awa keys renew";
+
     private static final String REMEDY_AFTER_EXPIRY =
             "create new keys and copy them to all nodes, as docs/security.md describes";
 
@@ -23,23 +26,26 @@ final class KeyExpiry {
         expiry = Optional.of(newExpiry);
     }
 
-    Optional<Problem> problem(String name, Instant now) {
-        return expiry.filter(last -> now.plus(WARNING_PERIOD).isAfter(last)).map(last -> problem(name, now, last));
+    Optional<Problem> problem(String name, Instant now, Wording wording) {
+        return expiry.filter(last -> now.plus(WARNING_PERIOD).isAfter(last))
+                .map(last -> problem(name, now, last, wording));
     }
 
-    private static Problem problem(String name, Instant now, Instant last) {
+    private static Problem problem(String name, Instant now, Instant last, Wording wording) {
         LocalDate day = LocalDate.ofInstant(last, ZoneOffset.UTC);
         return now.isAfter(last)
                 ? new Problem(
+                        ProblemCode.KEYS_EXPIRING,
                         Severity.CRITICAL,
                         name,
                         "its keys expired on " + day + ", no connection is accepted",
                         REMEDY_AFTER_EXPIRY)
                 : new Problem(
+                        ProblemCode.KEYS_EXPIRING,
                         Severity.WARNING,
                         name,
                         "its keys expire on " + day + ", in "
                                 + Duration.between(now, last).toDays() + " days",
-                        REMEDY);
+                        "renew the keys of all nodes with: " + wording.name(Remedies.renewKeys()));
     }
 }

@@ -3,9 +3,12 @@ package io.arewealive.core.consensus.machine.status;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.QuorumChoice;
 import io.arewealive.core.consensus.raft.Membership;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.StartRemedies;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +52,7 @@ final class RedundancyReport {
         if (context.raft().membership().usesDatabase()) {
             return context.raft().database().isLate() && context.discovery().isReached()
                     ? Optional.of(new Problem(
+                            ProblemCode.DATABASE_BEHIND,
                             Severity.WARNING,
                             "discovery",
                             "the database does not keep up with the log, so only the instances have the latest writes",
@@ -58,6 +62,7 @@ final class RedundancyReport {
         return QuorumChoice.objector(context)
                 .filter(node -> context.peers().factsOf(node).isPresent())
                 .map(node -> new Problem(
+                        ProblemCode.DATABASE_EXCLUDED,
                         Severity.INFO,
                         context.nameOf(node),
                         "it keeps the database out of the quorum: it runs an earlier version, has no database, or has awa.discovery.quorum=instances",
@@ -109,8 +114,8 @@ final class RedundancyReport {
                 .findFirst()
                 .flatMap(name -> hint(
                         "the loss of a node would stop all writes: " + name
-                                + " cannot use the tie-breaker (awa.witness)",
-                        "run awa status on " + name + " to see the reason"));
+                                + " cannot use the tie-breaker (awa.tie-breaker)",
+                        "see " + context.name(Remedies.status()) + " on " + name + " for the reason"));
     }
 
     private Optional<Problem> forSingleVoter(NodeId voter) {
@@ -128,12 +133,8 @@ final class RedundancyReport {
             return context.setup().isOnLoopback()
                     ? hint(
                             message + "; it listens on loopback, where other hosts cannot reach it",
-                            "start two more nodes on this host with: awa server --join " + address()
-                                    + " --name node-2 --data node-2, and the same with node-3; for other hosts it needs the cluster's keys (awa init) and an address in awa.bind")
-                    : hint(
-                            message,
-                            "start two more nodes, each on a host of its own, with: awa server --join " + address()
-                                    + " (hosts without the cluster's keys: awa join-token create)");
+                            context.name(StartRemedies.addLocalNodes(address())))
+                    : hint(message, context.name(StartRemedies.addNodes(address())));
         }
         String loss = "the loss of " + name + " would stop all writes until it is back";
         boolean pair = others.size() == 1 && rows.size() == 2;
@@ -144,16 +145,15 @@ final class RedundancyReport {
 
     private String remedy(long couldVote) {
         if (context.tuning().votersMax() <= 1) {
-            return "let three nodes vote: awa config set awa.voters.max 3";
+            return "let three nodes vote: " + context.name(Remedies.changeSetting("awa.voters.max", "3"));
         }
         return couldVote == 1
                 ? (context.member().tieBreaker().isGiven()
-                                ? "let both reach the same awa.witness"
-                                : "give both a database or a directory that they reach as awa.witness")
-                        + ", or add a witness on a third host: awa server"
-                        + " --witness --join " + address()
-                : "have two more nodes that may vote (awa.node.votes=auto), or a node and a witness (awa server --witness --join "
-                        + address() + ")";
+                                ? "let both reach the same awa.tie-breaker"
+                                : "give both a database or a directory that they reach as awa.tie-breaker")
+                        + ", or add a witness on a third host: " + context.name(StartRemedies.witness(address()))
+                : "have two more nodes that may vote (awa.node.votes=auto), or a node and a witness ("
+                        + context.name(StartRemedies.witness(address())) + ")";
     }
 
     private Optional<Problem> forBareMajority(Set<NodeId> voters, List<NodeId> online) {
@@ -178,6 +178,6 @@ final class RedundancyReport {
     }
 
     private static Optional<Problem> hint(String message, String remedy) {
-        return Optional.of(new Problem(Severity.INFO, "cluster", message, remedy));
+        return Optional.of(new Problem(ProblemCode.NO_REDUNDANCY, Severity.INFO, "cluster", message, remedy));
     }
 }

@@ -14,14 +14,19 @@ import io.arewealive.core.consensus.machine.replication.DatabaseUpdates;
 import io.arewealive.core.consensus.machine.replication.Replication;
 import io.arewealive.core.consensus.machine.ring.OverloadBackoff;
 import io.arewealive.core.consensus.state.Flapping;
+import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Remedy;
+import io.arewealive.core.remedy.StartRemedies;
 import io.arewealive.maintenance.MaintenanceWindow;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,6 +111,7 @@ public final class StatusProblems {
         replication
                 .snapshotFailure()
                 .ifPresent(reason -> found.add(new Problem(
+                        ProblemCode.SNAPSHOT_FAILED,
                         Severity.WARNING,
                         context.setup().self().name(),
                         "a snapshot cannot be written, so the log grows: " + reason,
@@ -113,6 +119,7 @@ public final class StatusProblems {
         databaseUpdates
                 .problem()
                 .ifPresent(reason -> found.add(new Problem(
+                        ProblemCode.STORE_FAILED,
                         Severity.WARNING,
                         "store",
                         "the database cannot be written, everything else continues: " + reason,
@@ -123,20 +130,23 @@ public final class StatusProblems {
                 .ifPresent(
                         message -> found.add(
                                 new Problem(
+                                        ProblemCode.NOT_ADMITTED,
                                         Severity.CRITICAL,
                                         context.setup().self().name(),
                                         "the cluster does not admit this node: " + message,
                                         "follow the instructions in the message, or first delete this node from the node table on another node")));
         refusedPeers.problems(
                 found,
+                context.wording(),
                 context.nanos(),
                 ownMismatch().isPresent(),
                 context.member().inCluster());
         keyExpiry
-                .problem(context.setup().self().name(), Instant.ofEpochMilli(context.wallMillis()))
+                .problem(context.setup().self().name(), Instant.ofEpochMilli(context.wallMillis()), context.wording())
                 .ifPresent(found::add);
         if ("insecure".equals(context.setup().security())) {
             found.add(new Problem(
+                    ProblemCode.INSECURE,
                     Severity.WARNING,
                     "cluster",
                     "connections are neither encrypted nor authenticated (awa.security.insecure=true)",
@@ -150,6 +160,7 @@ public final class StatusProblems {
             case WORKS -> {}
             case WAITS ->
                 found.add(new Problem(
+                        ProblemCode.LOG_NOT_WRITABLE,
                         Severity.CRITICAL,
                         name,
                         "the log waits for its disk, this node takes no part in decisions: " + replication.logFailure(),
@@ -159,13 +170,15 @@ public final class StatusProblems {
                 found.add(replication
                         .logConflict()
                         .map(reason -> new Problem(
+                                ProblemCode.LOG_CONFLICT,
                                 Severity.CRITICAL,
                                 name,
                                 "this node takes no part in decisions: " + reason,
-                                "stop it, keep its data directory, which may contain data that the other nodes have lost, and"
-                                        + " start it with an empty one, --name " + name
-                                        + " and --replace; it then fetches everything from the other nodes"))
+                                "stop it, keep its data directory, which may contain data that the other nodes have lost, and "
+                                        + context.name(StartRemedies.replace(name))
+                                        + "; it then fetches everything from the other nodes"))
                         .orElseGet(() -> new Problem(
+                                ProblemCode.LOG_NOT_WRITABLE,
                                 Severity.CRITICAL,
                                 name,
                                 "the log cannot be written, this node takes no part in decisions: "
@@ -184,6 +197,7 @@ public final class StatusProblems {
         if (!early && joinStatus.isAlone() && expectsOthers()) {
             found.add(ownMismatch()
                     .orElseGet(() -> new Problem(
+                            ProblemCode.NODE_ISOLATED,
                             Severity.WARNING,
                             "network",
                             "this node is alone: none of the addresses it knows answers",
@@ -195,6 +209,7 @@ public final class StatusProblems {
                     quorum.isReachable()
                             ? noLeader()
                             : new Problem(
+                                    ProblemCode.NO_QUORUM,
                                     Severity.CRITICAL,
                                     "cluster",
                                     ownMismatch().isPresent()
@@ -203,6 +218,7 @@ public final class StatusProblems {
                                     ownMismatch().isPresent() ? CHECK_THIS_NODE : quorumRemedy()));
         } else if (!context.isSynced() && !early) {
             found.add(new Problem(
+                    ProblemCode.NODE_BEHIND,
                     Severity.WARNING,
                     context.setup().self().name(),
                     "not synced: this node is still fetching changes that it missed",
@@ -225,16 +241,18 @@ public final class StatusProblems {
         if (context.nanos() - sinceNanos
                 < MAX_ELECTION_TIMEOUTS * context.tuning().raft().electionMax().toNanos()) {
             return new Problem(
+                    ProblemCode.NO_LEADER,
                     Severity.WARNING,
                     "cluster",
                     "no leader is known at the moment",
                     "an election usually ends within a second; if this persists, check the logs of the voters");
         }
         return new Problem(
+                ProblemCode.NO_QUORUM,
                 Severity.CRITICAL,
                 "cluster",
                 "no quorum: enough voters can be reached, but they elect no leader; they cannot vote, do not reach each other, or need further voters",
-                "run awa status on the voters, which know the cause");
+                "the voters know the cause: see " + context.name(Remedies.status()) + " there");
     }
 
     private boolean expectsOthers() {
@@ -247,6 +265,7 @@ public final class StatusProblems {
         return joinStatus
                 .mismatch()
                 .map(problem -> new Problem(
+                        ProblemCode.NODE_ISOLATED,
                         Severity.WARNING,
                         "network",
                         "this node is isolated, the others may be online: " + problem.message(),
@@ -271,32 +290,44 @@ public final class StatusProblems {
         for (Problem problem : found) {
             all.add(
                     clusterWindow.isPresent() || maintained.contains(problem.subject())
-                            ? new Problem(Severity.INFO, problem.subject(), problem.message(), problem.remedy())
+                            ? new Problem(
+                                    problem.code(),
+                                    Severity.INFO,
+                                    problem.subject(),
+                                    problem.message(),
+                                    problem.remedy())
                             : problem);
         }
-        clusterWindow.ifPresent(
-                window -> all.add(maintenanceNotice("cluster", "the whole cluster is ", window, "--all")));
+        clusterWindow.ifPresent(window -> all.add(
+                maintenanceNotice("cluster", "the whole cluster is ", window, Remedies.endClusterMaintenance())));
         for (NodeStatus node : nodes) {
             node.maintenance()
                     .filter(window -> !window.wholeCluster())
                     .ifPresent(window -> all.add(maintenanceNotice(
-                            node.name(), "", window, clusterWindow.isPresent() ? "--all" : node.name())));
+                            node.name(),
+                            "",
+                            window,
+                            clusterWindow.isPresent()
+                                    ? Remedies.endClusterMaintenance()
+                                    : Remedies.endMaintenance(node.name()))));
         }
         return all;
     }
 
-    private static Problem maintenanceNotice(String subject, String who, MaintenanceWindow window, String ends) {
+    private Problem maintenanceNotice(String subject, String who, MaintenanceWindow window, Remedy end) {
         String why = window.reason().isEmpty() ? "" : ": " + window.reason();
         return new Problem(
+                ProblemCode.MAINTENANCE,
                 Severity.INFO,
                 subject,
                 who + "in maintenance until " + window.until() + ", by " + window.author() + why,
-                "it ends automatically, or with: awa maintenance off " + ends);
+                "it ends automatically, or with: " + context.name(end));
     }
 
     private void addFlappingProblem(NodeStatus node, List<Problem> found) {
         if (context.state().failureDecisions().alarms().isFlapping(node.id())) {
             found.add(new Problem(
+                    ProblemCode.NODE_FLAPPING,
                     Severity.WARNING,
                     node.name(),
                     "flapping: " + Flapping.START_THRESHOLD + " state changes within " + Flapping.WINDOW.toMinutes()
@@ -312,21 +343,28 @@ public final class StatusProblems {
             case ONLINE -> addOnlineNodeProblems(node, found);
             case SUSPECT ->
                 found.add(new Problem(
+                        ProblemCode.NODE_SUSPECT,
                         Severity.WARNING,
                         node.name(),
                         "suspect: silent",
                         "wait a second; then it is online or offline"));
             case OFFLINE ->
                 found.add(new Problem(
+                        ProblemCode.NODE_OFFLINE,
                         node.lifetime() == Lifetime.PERMANENT ? Severity.CRITICAL : Severity.WARNING,
                         node.name(),
                         "offline since " + node.since() + ": " + node.reason(),
                         offlineRemedy(node)));
             case LEFT ->
                 found.add(new Problem(
-                        Severity.WARNING, node.name(), "left at " + node.since(), "start it again" + orDelete(node)));
+                        ProblemCode.NODE_LEFT,
+                        Severity.WARNING,
+                        node.name(),
+                        "left at " + node.since(),
+                        "start it again" + orDelete(node)));
             case UNKNOWN ->
                 found.add(new Problem(
+                        ProblemCode.NODE_NEVER_HEARD,
                         Severity.WARNING,
                         node.name(),
                         "never heard by " + context.setup().self().name() + ": " + node.reason(),
@@ -345,20 +383,21 @@ public final class StatusProblems {
             return "if it runs, copy cluster.p12 and cluster.password to it from a node that is online; else start it at "
                     + address;
         }
-        return "unreachable".equals(node.reason())
+        return OfflineReason.of(node.reason()) == OfflineReason.UNREACHABLE
                 ? "check the network to " + address + " and whether its process hangs or its host is down"
                 : "start it at " + address + orDelete(node);
     }
 
     /** A deletion is a write, which needs a quorum. */
     private String orDelete(NodeStatus node) {
-        return quorum.isReachable() ? ", or delete it with: awa node delete " + node.name() : "";
+        return quorum.isReachable() ? ", or delete it with: " + context.name(Remedies.deleteNode(node.name())) : "";
     }
 
     private void addOnlineNodeProblems(NodeStatus node, List<Problem> found) {
         double offset = node.clockOffsetMillis().orElse(0);
         if (Math.abs(offset) > RoundTrip.MAX_CLOCK_OFFSET_MILLIS) {
             found.add(new Problem(
+                    ProblemCode.CLOCK_OFFSET,
                     Severity.WARNING,
                     node.name(),
                     String.format(Locale.ROOT, "its clock differs by %.1f s", offset / 1000),
@@ -368,11 +407,12 @@ public final class StatusProblems {
         if (facts.filter(f -> f.disk() != DiskState.WORKS).isPresent()
                 && !node.id().equals(context.self())) {
             found.add(new Problem(
+                    ProblemCode.LOG_NOT_WRITABLE,
                     Severity.CRITICAL,
                     node.name(),
                     "it cannot write its log and takes no part in decisions",
-                    "run awa status on that node to see the reason; most likely the disk of " + node.host()
-                            + " is full or hangs"));
+                    "see " + context.name(Remedies.status()) + " on that node for the reason; most likely the disk of "
+                            + node.host() + " is full or hangs"));
         }
         boolean differs = facts.filter(
                         f -> f.version() == context.state().table().version())
@@ -380,6 +420,7 @@ public final class StatusProblems {
                 .isPresent();
         if (differs) {
             found.add(new Problem(
+                    ProblemCode.TABLE_DIFFERS,
                     Severity.CRITICAL,
                     node.name(),
                     "its table differs from the one of "
@@ -391,6 +432,7 @@ public final class StatusProblems {
         long lag = node.lag().orElse(0);
         if (lag > 100) {
             found.add(new Problem(
+                    ProblemCode.NODE_BEHIND,
                     Severity.WARNING,
                     node.name(),
                     "behind by " + lag + " changes",
@@ -402,11 +444,13 @@ public final class StatusProblems {
         new TreeMap<>(context.tuning().overruled()).forEach((key, effective) -> {
             String own = context.setup().seedSettings().getOrDefault(key, "");
             found.add(new Problem(
+                    ProblemCode.SETTING_OVERRIDDEN,
                     Severity.INFO,
                     context.setup().self().name(),
                     key + " is " + own + " in this node's configuration and " + effective
                             + " in the cluster, which takes precedence",
-                    "remove it from the configuration, or run: awa config set " + key + " '" + own + "'"));
+                    "remove it from the configuration, or apply it with: "
+                            + context.name(Remedies.changeSetting(key, own))));
         });
     }
 }

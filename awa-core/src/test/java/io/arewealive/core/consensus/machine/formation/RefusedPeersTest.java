@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,19 +67,19 @@ class RefusedPeersTest {
     @Test
     void remedyForMissingKeysConcernsThisNode() {
         refused.add("10.0.0.1:7800", "malformed: a packet of 7 bytes", at(0));
-        assertEquals(Optional.empty(), refused.mismatch());
+        assertEquals(Optional.empty(), refused.mismatch(Wording.COMMANDS));
 
         refused.add("10.0.0.1:7800", "no keys: it speaks TLS", at(0));
 
         assertTrue(problems(at(1)).get(1).remedy().contains("awa.security.keystore on this node"));
         assertEquals(
                 Optional.of("cannot communicate with 10.0.0.1: no keys: it speaks TLS"),
-                refused.mismatch().map(Problem::message));
+                refused.mismatch(Wording.COMMANDS).map(Problem::message));
     }
 
     private List<Problem> problems(long now) {
         List<Problem> found = new ArrayList<>();
-        refused.problems(found, now, false, true);
+        refused.problems(found, Wording.COMMANDS, now, false, true);
         return found;
     }
 
@@ -92,7 +93,7 @@ class RefusedPeersTest {
         refused.add("10.0.0.1", "keys: its certificate is none of this cluster's", at(0));
         refused.add("10.0.0.2", "another name: the cluster there is x, and awa.cluster=y here", at(0));
         List<Problem> alone = new ArrayList<>();
-        refused.problems(alone, at(1), true, false);
+        refused.problems(alone, Wording.COMMANDS, at(1), true, false);
 
         assertTrue(alone.get(0).remedy().startsWith("copy cluster.p12 and cluster.password to this node"));
         assertTrue(alone.get(1).remedy().startsWith("set awa.cluster on this node"));

@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -22,7 +23,7 @@ class KeyExpiryTest {
 
     @Test
     void reportsNoProblemWithoutKeys() {
-        assertEquals(Optional.empty(), keys.problem("db-1", EXPIRY));
+        assertEquals(Optional.empty(), keys.problem("db-1", EXPIRY, Wording.COMMANDS));
     }
 
     @ParameterizedTest
@@ -30,7 +31,7 @@ class KeyExpiryTest {
     void warnsSixtyDaysBeforeExpiry(long daysBefore, @Nullable Severity severity) {
         keys.setExpiry(EXPIRY);
 
-        Optional<Problem> problem = keys.problem("db-1", EXPIRY.minus(Duration.ofDays(daysBefore)));
+        Optional<Problem> problem = keys.problem("db-1", EXPIRY.minus(Duration.ofDays(daysBefore)), Wording.COMMANDS);
 
         assertEquals(Optional.ofNullable(severity), problem.map(Problem::severity));
         problem.ifPresent(found -> assertEquals("db-1", found.subject()));
@@ -41,6 +42,6 @@ class KeyExpiryTest {
         keys.setExpiry(EXPIRY);
         keys.setExpiry(EXPIRY.plus(Duration.ofDays(3_000)));
 
-        assertEquals(Optional.empty(), keys.problem("db-1", EXPIRY));
+        assertEquals(Optional.empty(), keys.problem("db-1", EXPIRY, Wording.COMMANDS));
     }
 }

@@ -2,17 +2,15 @@ package io.arewealive.core.settings;
 
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
-import io.arewealive.face.Face;
-import io.arewealive.face.FaceSettings;
+import io.arewealive.spi.NodeExtension;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Lets the management interfaces validate their settings, beyond the rule of each single setting. */
-public record FaceRules(AwaConfig config) implements FaceSettings {
+public record ExtensionRules(AwaConfig config) implements Extensions.Settings {
 
     @Override
     public Optional<String> setting(String key) {
@@ -28,17 +26,17 @@ public record FaceRules(AwaConfig config) implements FaceSettings {
     void check(ConfigProblems problems) {
         Set<String> known = problems.errors().stream().map(ConfigProblem::key).collect(Collectors.toSet());
         Set<String> present = new HashSet<>();
-        for (Face face : ServiceLoader.load(Face.class, FaceRules.class.getClassLoader())) {
-            present.add(face.name());
-            if (config.isEnabled(face)) {
-                face.check(this).stream()
+        for (NodeExtension extension : Extensions.load()) {
+            present.add(extension.name());
+            if (config.isEnabled(extension)) {
+                extension.check(this).stream()
                         .filter(problem -> !known.contains(problem.key()))
                         .forEach(problem -> problems.error(problem.key(), problem.origin(), problem.message()));
             }
         }
         if (!present.contains("http")) {
             effective().stream()
-                    .filter(setting -> setting.key().equals(FaceKeys.HTTP_PORT.name())
+                    .filter(setting -> setting.key().equals(ExtensionKeys.HTTP_PORT.name())
                             && setting(setting.key()).isPresent())
                     .forEach(setting -> problems.error(
                             setting.key(), setting.origin(), "needs the dependency io.arewealive:awa-http"));

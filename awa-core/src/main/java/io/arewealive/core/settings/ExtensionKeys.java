@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The settings of the management interfaces; their modules read them through {@code FaceSettings.setting}. */
-final class FaceKeys {
+/** The settings of the management interfaces; their modules read them through {@code ExtensionSettings.setting}. */
+final class ExtensionKeys {
 
     private static final String JMX = "awa-jmx";
     private static final String SNMP = "awa-snmp";
@@ -55,7 +55,7 @@ final class FaceKeys {
     private static final ValueType<String> OID =
             matching("an object identifier such as 1.3.6.1.4.1.8072.9999", "\\.?\\d{1,10}(\\.\\d{1,10}){1,60}");
 
-    private FaceKeys() {}
+    private ExtensionKeys() {}
 
     static List<KeySpec<?>> all() {
         return Stream.of(jmx(), snmp(), http()).flatMap(List::stream).toList();

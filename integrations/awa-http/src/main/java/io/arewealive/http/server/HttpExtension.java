@@ -1,13 +1,13 @@
 package io.arewealive.http.server;
 
-import io.arewealive.face.Face;
-import io.arewealive.face.FaceContext;
+import io.arewealive.spi.ExtensionContext;
+import io.arewealive.spi.NodeExtension;
 
 /** Opens {@code awa.http.port}, if it is set. */
-public final class HttpFace implements Face {
+public final class HttpExtension implements NodeExtension {
 
     /** For {@link java.util.ServiceLoader}. */
-    public HttpFace() {}
+    public HttpExtension() {}
 
     @Override
     public String name() {
@@ -22,7 +22,7 @@ public final class HttpFace implements Face {
 
     /** @throws io.arewealive.StartException if the port cannot be opened */
     @Override
-    public AutoCloseable open(FaceContext context) {
+    public AutoCloseable open(ExtensionContext context) {
         return context.setting("awa.http.port").isPresent() ? HttpPort.open(context) : () -> {};
     }
 }

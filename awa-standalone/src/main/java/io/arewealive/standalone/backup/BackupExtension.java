@@ -1,16 +1,16 @@
 package io.arewealive.standalone.backup;
 
 import io.arewealive.core.base.values.Units;
-import io.arewealive.face.Face;
-import io.arewealive.face.FaceContext;
+import io.arewealive.spi.ExtensionContext;
+import io.arewealive.spi.NodeExtension;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** Runs the scheduled backups of a server, if {@code awa.backup.directory} is set. */
-public final class BackupFace implements Face {
+public final class BackupExtension implements NodeExtension {
 
     /** For {@link java.util.ServiceLoader}. */
-    public BackupFace() {}
+    public BackupExtension() {}
 
     @Override
     public String name() {
@@ -18,7 +18,7 @@ public final class BackupFace implements Face {
     }
 
     @Override
-    public AutoCloseable open(FaceContext context) {
+    public AutoCloseable open(ExtensionContext context) {
         Optional<String> directory = context.setting("awa.backup.directory");
         if (directory.isEmpty()) {
             return () -> {};

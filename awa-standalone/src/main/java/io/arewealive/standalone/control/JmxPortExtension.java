@@ -6,8 +6,8 @@ import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.security.OwnName;
 import io.arewealive.core.settings.KeystoreSettings;
-import io.arewealive.face.Face;
-import io.arewealive.face.FaceContext;
+import io.arewealive.spi.ExtensionContext;
+import io.arewealive.spi.NodeExtension;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -22,13 +22,13 @@ import org.slf4j.LoggerFactory;
  * Opens the JMX port of a standalone server, if one is configured. It exposes the MBean server in which {@code awa-jmx} registers its
  * beans.
  */
-public final class JmxPortFace implements Face {
+public final class JmxPortExtension implements NodeExtension {
 
-    private static final Logger LOG = LoggerFactory.getLogger(JmxPortFace.class);
+    private static final Logger LOG = LoggerFactory.getLogger(JmxPortExtension.class);
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
     /** For {@link java.util.ServiceLoader}. */
-    public JmxPortFace() {}
+    public JmxPortExtension() {}
 
     /** Returns the same name as the interface that registers the beans: without beans there is no port. */
     @Override
@@ -37,7 +37,7 @@ public final class JmxPortFace implements Face {
     }
 
     @Override
-    public AutoCloseable open(FaceContext context) {
+    public AutoCloseable open(ExtensionContext context) {
         Optional<String> port = context.setting("awa.jmx.port");
         if (port.isEmpty()) {
             return () -> {};
@@ -59,7 +59,7 @@ public final class JmxPortFace implements Face {
         return opened;
     }
 
-    private static String host(FaceContext context, String bind) {
+    private static String host(ExtensionContext context, String bind) {
         return context.setting("awa.jmx.host").orElseGet(() -> {
             if (!WILDCARDS.contains(bind)) {
                 return bind;
@@ -73,7 +73,7 @@ public final class JmxPortFace implements Face {
         });
     }
 
-    private static Optional<ClusterKeys> keys(FaceContext context) {
+    private static Optional<ClusterKeys> keys(ExtensionContext context) {
         return context.setting("awa.security.keystore").map(place -> {
             var keystore = KeystoreSettings.at(Path.of(place).toAbsolutePath());
             String password = context.setting("awa.security.keystore-password")

@@ -1,0 +1,53 @@
+package io.arewealive.spi;
+
+import io.arewealive.Awa;
+import io.arewealive.config.Setting;
+import io.arewealive.face.ServerTls;
+import io.arewealive.status.Problem;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The services that an instance provides to a management interface. */
+public interface ExtensionContext extends ExtensionSettings {
+
+    /** Returns the instance to manage. */
+    Awa awa();
+
+    @Override
+    default List<Setting> effective() {
+        return awa().settings().effective();
+    }
+
+    /** Returns the object that the host application gave to the builder for this type, for example its {@code MBeanServer}. */
+    <T> Optional<T> resource(Class<T> type);
+
+    /** Returns the data directory of the instance, for a small file of this interface; empty if the instance stores nothing on disk. */
+    default Optional<Path> directory() {
+        return Optional.empty();
+    }
+
+    /** Returns TLS with the keys of the cluster; empty if the instance has no keys. */
+    default Optional<ServerTls> tls() {
+        return Optional.empty();
+    }
+
+    /**
+     * Adds problems to the status of this instance. Replaces those that this interface reported before.
+     *
+     * @param problems the current problems; empty if there are none
+     */
+    void reportProblems(List<Problem> problems);
+
+    /**
+     * Creates a daemon thread for this interface, without starting it. If the work throws anything, the log and the status of this instance
+     * report it, and the work is started again after a moment, until it returns or the thread is interrupted.
+     */
+    Thread thread(String name, Runnable work);
+
+    /** Returns a view of a context of the former type, for code that calls an extension itself. */
+    @SuppressWarnings("deprecation")
+    static ExtensionContext of(io.arewealive.face.FaceContext former) {
+        return new FormerContext(former);
+    }
+}

@@ -1,0 +1,36 @@
+package io.arewealive.spi;
+
+import io.arewealive.config.ConfigProblem;
+import java.util.List;
+
+/**
+ * A management interface of an instance, such as JMX or SNMP. Implementations read the published status and never block the instance.
+ *
+ * <p>They are found by {@link java.util.ServiceLoader}, opened once for every instance that starts, and closed with it.
+ */
+public interface NodeExtension {
+
+    /** Returns the name of this interface in messages and settings, for example {@code jmx}. */
+    String name();
+
+    /**
+     * Validates the settings of this interface before an instance starts, so that the start fails early. Opens nothing.
+     *
+     * @return all problems; empty if the settings are valid
+     */
+    default List<ConfigProblem> check(ExtensionSettings settings) {
+        return List.of();
+    }
+
+    /** Returns whether the interface stays open while the instance hands over its work and leaves. By default it is closed before that. */
+    default boolean staysOpenWhileStopping() {
+        return false;
+    }
+
+    /**
+     * Opens the interface. Called on the starting thread, before {@code start()} returns.
+     *
+     * @return closes the interface and releases all its resources; closing is idempotent
+     */
+    AutoCloseable open(ExtensionContext context);
+}

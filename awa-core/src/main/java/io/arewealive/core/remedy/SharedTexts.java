@@ -1,0 +1,56 @@
+package io.arewealive.core.remedy;
+
+import io.arewealive.status.RemedyStyle;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Adapts the refusals that are part of the replicated state, or that another node sends. They name commands of the launcher, and keep these words
+ * because earlier versions store and expect them. No other message is rewritten; a new text of this kind names no command.
+ */
+public final class SharedTexts {
+
+    private record Rule(Pattern words, Function<MatchResult, Remedy> remedy) {
+        Rule(String words, Function<MatchResult, Remedy> remedy) {
+            this(Pattern.compile(words), remedy);
+        }
+    }
+
+    /** No text has more than one of these. */
+    private static final List<Rule> RULES = List.of(
+            new Rule("awa node add (\\S+) HOST PORT", found -> Remedies.addNode(found.group(1))),
+            new Rule(
+                    "(?<=with )--replace(?: \\(awa\\.node\\.replace=true\\))?", found -> StartRemedies.replaceOption()),
+            new Rule(
+                    "Start it with an empty data directory, --name (\\S+) and --replace \\([^)]*\\)",
+                    found -> StartRemedies.replace(found.group(1)).capitalized()),
+            new Rule("`awa node list`(?= shows all$)", found -> Remedies.listNodes()),
+            new Rule("awa member add(?=\\)$)", found -> Remedies.addVoter()),
+            new Rule("(?<=end that with )--all$", found -> Remedies.endClusterMaintenance()),
+            new Rule("(?<=raise it with )awa config set$", found -> Remedies.changeSettings()),
+            new Rule("awa kv list (awa/)$", found -> Remedies.listKeys(found.group(1))),
+            new Rule(
+                    "awa kv lease (grant|revoke)(?=\\)$)",
+                    found -> found.group(1).equals("grant") ? Remedies.grantLease() : Remedies.revokeLease()));
+
+    private SharedTexts() {}
+
+    /** Returns the text with its remedy in another style. */
+    public static String in(RemedyStyle style, String text) {
+        if (style == RemedyStyle.COMMANDS || !(text.contains("awa ") || text.contains("--"))) {
+            return text;
+        }
+        for (Rule rule : RULES) {
+            Matcher found = rule.words().matcher(text);
+            if (found.find()) {
+                return text.substring(0, found.start())
+                        + rule.remedy().apply(found).in(style)
+                        + text.substring(found.end());
+            }
+        }
+        return text;
+    }
+}

@@ -1,0 +1,112 @@
+package io.arewealive.core.remedy;
+
+import static io.arewealive.core.remedy.Remedy.start;
+
+/** The ways to start a node that messages advise. Each is a part of a sentence, because the styles differ in more than a command. */
+public final class StartRemedies {
+    private static final String JOIN = "the command that awa join-token create prints on a running server";
+    private static final String REPLACE = JOIN + ", with --replace";
+
+    private StartRemedies() {}
+
+    /** For a node that does not know how to find its cluster. */
+    public static Remedy chooseStartMode() {
+        String options =
+                "set awa.first=true (--first) on the first node of a new cluster, or awa.join=HOST:PORT (--join) to join one";
+        return start(
+                options,
+                "set awa.first=true on the first node of a new cluster, or run " + JOIN,
+                "call database(dataSource) on all instances, or first() on one (awa.first=true) and join(address) on the others (awa.join)",
+                "define a DataSource on all instances, or set awa.first=true on one and awa.join on the others");
+    }
+
+    /** For the only node of a cluster, which listens on loopback. */
+    public static Remedy addLocalNodes(String address) {
+        String otherHosts = "; for other hosts it needs the cluster's keys (%s) and an address in awa.bind";
+        String start = "start two more nodes on this host with: ";
+        return start(
+                start + "awa server --join " + address + " --name node-2 --data node-2, and the same with node-3"
+                        + otherHosts.formatted("awa init"),
+                "set awa.bind and awa.node.host to an address that other hosts reach; then run on two of them " + JOIN,
+                start + "join(\"" + address + "\")" + otherHosts.formatted("awa.security.keystore"),
+                start + "awa.join=" + address + otherHosts.formatted("awa.security.keystore"));
+    }
+
+    /** For the only node of a cluster, which other hosts can reach. */
+    public static Remedy addNodes(String address) {
+        String start = "start two more nodes, each on a host of its own, with";
+        return start(
+                start + ": awa server --join " + address + " (hosts without the cluster's keys: awa join-token create)",
+                start + " " + JOIN,
+                start + ": join(\"" + address + "\")",
+                start + ": awa.join=" + address);
+    }
+
+    /** How a witness is started. */
+    public static Remedy witness(String address) {
+        return start(
+                "awa server --witness --join " + address,
+                "run there " + JOIN + ", with --witness",
+                "witness().join(\"" + address + "\")",
+                "awa.node.witness=true and awa.join=" + address);
+    }
+
+    /** For servers that have formed a second cluster by mistake. */
+    public static Remedy joinWithoutData() {
+        String start = "start them with empty data directories and ";
+        return start(start + "--join", "run on their hosts " + JOIN, start + "join(…)", start + "awa.join");
+    }
+
+    /** The option with which a new node takes the place of an offline one. */
+    public static Remedy replaceOption() {
+        return start(
+                "--replace (awa.node.replace=true)",
+                "the option --replace of awa join",
+                "replace()",
+                "awa.node.replace=true");
+    }
+
+    /** For a node whose data directory must not be used again. */
+    public static Remedy replace(String name) {
+        String start = "start it with an empty data directory, ";
+        return start(
+                start + "--name " + name + " and --replace (awa.node.replace=true)",
+                "run on its host " + REPLACE,
+                start + "name(\"" + name + "\") and replace()",
+                start + "awa.node.name=" + name + " and awa.node.replace=true");
+    }
+
+    /** For a node whose damaged data directory has been moved away. */
+    public static Remedy replaceDamaged() {
+        return start(
+                "start this server with --name NAME --join HOST:PORT --replace",
+                "run here " + REPLACE,
+                "start this node with the same name, join(…) and replace()",
+                "start this instance with the same awa.node.name, awa.join and awa.node.replace=true");
+    }
+
+    /** For a first node that has lost its data. */
+    public static Remedy replaceAt(String address) {
+        String start = "start it once with ";
+        String settings = "awa.node.replace=true, awa.join=" + address;
+        return start(
+                start + "--replace --join " + address + " (" + settings + ")",
+                "run here " + REPLACE,
+                start + "replace().join(\"" + address + "\")",
+                start + settings);
+    }
+
+    /** What follows the advice to copy the cluster's keys; applications have no command for it. */
+    public static Remedy copyKeysNote() {
+        return start(" (awa init --from)", " (awa init --from)", "", "");
+    }
+
+    /** What follows the option -Xmx; applications set it as they set other options of their JVM. */
+    public static Remedy heapNote() {
+        return start(
+                "; for awa server in AWA_JAVA_OPTS",
+                "; in AWA_JAVA_OPTS, which root sets with systemctl edit awa",
+                "",
+                "");
+    }
+}

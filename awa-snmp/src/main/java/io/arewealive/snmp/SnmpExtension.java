@@ -1,0 +1,39 @@
+package io.arewealive.snmp;
+
+import io.arewealive.config.ConfigProblem;
+import io.arewealive.spi.ExtensionContext;
+import io.arewealive.spi.ExtensionSettings;
+import io.arewealive.spi.NodeExtension;
+import java.util.List;
+
+/** Exposes an instance through SNMP, and sends notifications about its events. Enabled by {@code awa.snmp.enabled=true}. */
+public final class SnmpExtension implements NodeExtension {
+
+    /** Called by {@link java.util.ServiceLoader}. */
+    public SnmpExtension() {}
+
+    @Override
+    public String name() {
+        return "snmp";
+    }
+
+    @Override
+    public List<ConfigProblem> check(ExtensionSettings settings) {
+        return isEnabled(settings) ? SettingsReader.problems(settings) : List.of();
+    }
+
+    /**
+     * Opens the agent.
+     *
+     * @throws io.arewealive.config.ConfigException if the settings are invalid
+     * @throws io.arewealive.StartException if the agent cannot listen on the configured address
+     */
+    @Override
+    public AutoCloseable open(ExtensionContext context) {
+        return isEnabled(context) ? AgentView.open(context, SettingsReader.read(context)) : () -> {};
+    }
+
+    private static boolean isEnabled(ExtensionSettings settings) {
+        return settings.setting("awa.snmp.enabled").orElse("").equalsIgnoreCase("true");
+    }
+}
