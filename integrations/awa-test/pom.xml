@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.arewealive</groupId>
-      <artifactId>awa-api</artifactId>
+      <artifactId>awa-core</artifactId>
     </dependency>
   </dependencies>
 

@@ -13,7 +13,6 @@ import io.arewealive.failover.Failover;
 import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Packages;
 import io.arewealive.heartbeat.Heartbeat;
-import io.arewealive.internal.Interruption;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
@@ -38,7 +37,7 @@ import java.util.UUID;
  *
  * <pre>{@code
  * try (var awa = new InMemoryAwa()) {
- *     awa.failover().schedule("report", Schedule.cron("0 2 * * *", ZoneOffset.UTC), reports::add);
+ *     awa.schedule("report", Schedule.cron("0 2 * * *", ZoneOffset.UTC), reports::add);
  *     awa.advanceClock(Duration.ofDays(2));
  *     assertEquals(2, reports.size());
  * }
@@ -60,6 +59,7 @@ public final class InMemoryAwa implements Awa {
     /** The name of the leader after {@link #loseLeadership}. It is not among the nodes of the status. */
     public static final String OTHER_NODE = "other-node";
 
+    static final NodeId ID = new NodeId(new UUID(0, 1));
     static final String NO_QUORUM = "the test has called loseQuorum()";
 
     private static final long DEFAULT_START_SECONDS = 1_767_225_600;
@@ -67,7 +67,7 @@ public final class InMemoryAwa implements Awa {
     private final NodeContext node;
     private final TaskThreads threads;
     private final EventListeners listeners;
-    private final Leases leases;
+    private final Store store;
     private final InMemoryJobs jobs;
     private final InMemoryFailover failover;
     private final KeyValue keyValue;
@@ -84,11 +84,12 @@ public final class InMemoryAwa implements Awa {
         node = new NodeContext(Objects.requireNonNull(start, "start"));
         threads = new TaskThreads(node);
         listeners = new EventListeners(node);
-        leases = new Leases(node);
+        var history = new ChangeHistory(node);
+        store = new Store(node, history::add);
         jobs = new InMemoryJobs(node, threads);
-        failover = new InMemoryFailover(node, threads, listeners, jobs, new Locks(node, leases));
-        keyValue = new InMemoryKeyValue(node, leases);
-        report = new StatusReport(node, new NodeId(new UUID(0, 1)), start);
+        failover = new InMemoryFailover(node, threads, listeners, jobs, new Locks(node, store));
+        keyValue = new InMemoryKeyValue(node, store, history);
+        report = new StatusReport(node, ID, start);
     }
 
     /** Returns the clock of this node in UTC, for the application under test. Only {@link #advanceClock} moves it. */
@@ -175,12 +176,11 @@ public final class InMemoryAwa implements Awa {
             listeners.quorumChanged(quorum);
             failover.elections().forEach(Election::decide);
             if (quorum) {
-                leases.resume();
-                jobs.startMissed();
+                store.resume();
             } else {
-                jobs.interrupt(Interruption.LEASE_LOST);
                 failover.interruptLockedTasks();
             }
+            jobs.quorumChanged();
         }
     }
 
@@ -196,7 +196,7 @@ public final class InMemoryAwa implements Awa {
         control(() -> {
             node.close();
             failover.elections().forEach(Election::withdraw);
-            jobs.interrupt(Interruption.STOPPED);
+            jobs.interrupt();
             failover.interruptLockedTasks();
         });
     }

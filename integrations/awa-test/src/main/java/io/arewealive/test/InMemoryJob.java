@@ -1,164 +1,189 @@
 package io.arewealive.test;
 
+import io.arewealive.command.CommandId;
+import io.arewealive.core.consensus.CommandResult;
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.keyvalue.WriteContext;
+import io.arewealive.core.failover.jobs.JobCommands;
+import io.arewealive.core.failover.jobs.JobEntries;
+import io.arewealive.core.failover.jobs.JobOperations;
+import io.arewealive.core.failover.jobs.JobSection;
+import io.arewealive.core.failover.rules.LeaseTiming;
+import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.schedule.JobSnapshot;
+import io.arewealive.core.failover.schedule.ScheduleRules;
+import io.arewealive.core.records.RecordCache;
+import io.arewealive.failover.JobOperation;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
-import io.arewealive.failover.JobState;
-import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.JobTask;
-import io.arewealive.failover.RunStatus;
-import io.arewealive.failover.ScheduleStatus;
-import io.arewealive.failover.ScheduleStatus.RunState;
-import io.arewealive.internal.Attempt;
 import io.arewealive.internal.DueTimes;
-import io.arewealive.internal.Interruption;
-import io.arewealive.internal.NextRun;
-import io.arewealive.internal.RunHistory;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
+import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
-/** One job of an in-memory node, which runs when the manual clock reaches its due times. Callers hold the node's monitor. */
+/**
+ * Executes the {@link ScheduleRules} of a real node for one job, by the manual clock. The job has its own records, so that its writes do not
+ * show in the revisions that a test sees. Callers hold the node's monitor.
+ */
 final class InMemoryJob {
+    private static final LeaseTiming TIMING = new LeaseTiming(Duration.ofSeconds(2));
+    private static final Map<NodeId, JobSnapshot.Member> NODES =
+            Map.of(InMemoryAwa.ID, new JobSnapshot.Member(InMemoryAwa.NODE, NodeState.ONLINE, false));
+
+    /** The rules pause after a write, which would never end while the clock stands still. Between runs, each evaluation takes this long. */
+    private static final Duration EVALUATION_TIME = Duration.ofMillis(250);
+
     private final String name;
     private final NodeContext node;
     private final TaskThreads threads;
-    private Definition definition;
-    private boolean isRegistered;
-    private boolean isPaused;
-    private Instant doneUntil;
-    private RunHistory ended = RunHistory.EMPTY;
-    private Optional<Instant> requested = Optional.empty();
-    private Optional<NextRun> repetition = Optional.empty();
-    private Optional<Running> running = Optional.empty();
-    private Optional<Interruption> interruption = Optional.empty();
+    private final ScheduleRules rules = new ScheduleRules(1, "", TIMING);
+    private final KvState store = new KvState();
+    private final RecordCache records = new RecordCache();
+    private Optional<Registered> registered = Optional.empty();
+    private Optional<Thread> running = Optional.empty();
     private Optional<ManualClock.Timer> timer = Optional.empty();
-    private int registrations;
+    private Duration stopTimeout = Duration.ZERO;
+    private Instant evaluatedAt;
+    private long nanos;
 
-    record Definition(DueTimes times, boolean catchesUp, JobOptions options, JobTask task) {}
+    /** Compared by identity, because the same task may be registered again. */
+    private record Registered(JobTask task, Object identity) {}
 
-    private record Run(Instant due, int attempt, long token) implements JobRun {}
-
-    private record Running(Thread thread, RunStatus status) {}
-
-    InMemoryJob(String name, Definition definition, NodeContext node, TaskThreads threads) {
+    InMemoryJob(String name, NodeContext node, TaskThreads threads) {
         this.name = name;
-        this.definition = definition;
         this.node = node;
         this.threads = threads;
-        this.doneUntil = node.clock.instant();
+        this.evaluatedAt = node.clock.instant();
     }
 
-    Registration register(Definition next) {
-        if (!next.times().text().equals(definition.times().text())) {
-            doneUntil = node.clock.instant();
-        }
-        definition = next;
-        isRegistered = true;
-        int number = ++registrations;
-        startIfDue();
+    Registration register(DueTimes times, boolean catchesUp, JobOptions options, JobTask task) {
+        var own = Optional.of(new Registered(task, new Object()));
+        registered = own;
+        stopTimeout = options.stopTimeout().orElse(JobOptions.DEFAULT_STOP_TIMEOUT);
+        rules.enter(name, times, catchesUp, options, node.clock.instant());
+        evaluate();
         return () -> node.change(() -> {
-            if (number == registrations && isRegistered) {
-                isRegistered = false;
-                next.options()
-                        .stopTimeout()
-                        .ifPresentOrElse(time -> interruptAfter(time, Interruption.STOPPED), this::interruptRemoved);
+            if (registered.equals(own)) {
+                registered = Optional.empty();
+                rules.withdraw(name, advanceNanos());
+                if (ScheduleRules.timeAfterRemoval(options).isEmpty()) {
+                    interrupt();
+                }
+                evaluate();
             }
         });
     }
 
-    private void interruptRemoved() {
-        if (definition.options().isRerunIfLost()) {
-            interrupt(Interruption.STOPPED);
-        } else {
-            running.ifPresent(run -> run.thread().interrupt());
-        }
-    }
-
-    boolean isRegistered() {
-        return isRegistered;
+    /** Removes the job because the node stops, and returns the real time that its run has to finish. */
+    Duration withdraw() {
+        registered = Optional.empty();
+        rules.withdrawAll(advanceNanos());
+        evaluate();
+        return stopTimeout;
     }
 
     boolean isRunning() {
         return running.isPresent();
     }
 
-    /** Removes the job, and returns the time that its run has to finish. */
-    Duration withdraw() {
-        isRegistered = false;
-        return definition.options().stopTimeout().orElse(JobOptions.DEFAULT_STOP_TIMEOUT);
+    void interrupt() {
+        running.ifPresent(Thread::interrupt);
     }
 
-    void setPaused(boolean paused) {
-        isPaused = paused;
-        startIfDue();
+    /** Without a quorum, a run loses its lease at once. */
+    void quorumChanged() {
+        rules.leasesLost(time -> !node.hasQuorum());
+        evaluate();
     }
 
-    void request() {
-        requested = Optional.of(
-                NextRun.requestedDue(runs().stream().findFirst().map(RunStatus::due), node.clock.instant()));
-        startIfDue();
+    /**
+     * Returns the write for an operation.
+     *
+     * @throws io.arewealive.core.records.RejectedException if it is not possible
+     */
+    KvWrite writeFor(JobOperation operation) {
+        return new KvWrite.All(new JobOperations(snapshot(), node.clock.instant())
+                .change(operation, name, "operator")
+                .writes());
     }
 
-    void interrupt(Interruption cause) {
-        if (running.isPresent() && interruption.isEmpty()) {
-            interruption = Optional.of(cause);
-            running.get().thread().interrupt();
+    void change(KvWrite write) {
+        apply(write);
+        evaluate();
+    }
+
+    JobSection status() {
+        return JobSection.of(snapshot(), node.clock.instant());
+    }
+
+    private void evaluate() {
+        List<JobDecision> decisions;
+        do {
+            decisions = rules.decide(snapshot(), advanceNanos(), node.clock.instant());
+            decisions.forEach(this::execute);
+        } while (!decisions.isEmpty() || rules.deadlineNanos() <= nanos);
+        timer.ifPresent(node.clock::cancel);
+        timer = Optional.of(rules.deadlineNanos())
+                .filter(deadline -> deadline != Long.MAX_VALUE)
+                .map(deadline -> node.clock.at(evaluatedAt.plusNanos(deadline - nanos), this::evaluate));
+    }
+
+    /** Returns the monotonic time of the rules, which follows the clock only during a run. */
+    private long advanceNanos() {
+        Instant now = node.clock.instant();
+        nanos += (isRunning() ? Duration.between(evaluatedAt, now) : EVALUATION_TIME).toNanos();
+        evaluatedAt = now;
+        return nanos;
+    }
+
+    private JobSnapshot snapshot() {
+        return new JobSnapshot(
+                InMemoryAwa.ID,
+                InMemoryAwa.NODE,
+                true,
+                node.hasQuorum(),
+                JobEntries.of(records.snapshot()),
+                NODES,
+                Instant.MIN);
+    }
+
+    private void execute(JobDecision decision) {
+        if (decision instanceof JobDecision.Write write) {
+            rules.written(write.number(), apply(JobCommands.writeOf(write)).outcome(CommandId.madeAt(0), false));
+        } else if (decision instanceof JobDecision.Begin run) {
+            begin(registered.orElseThrow().task(), run);
+        } else if (decision instanceof JobDecision.Interrupt) {
+            interrupt();
+        } else if (decision instanceof JobDecision.BrokenJob broken) {
+            node.failed("the search for the next due time of the job " + name, broken.cause());
         }
     }
 
-    private void interruptAfter(Duration time, Interruption cause) {
-        Optional<Running> run = running;
-        node.clock.at(node.clock.instant().plus(time), () -> {
-            if (running.equals(run)) {
-                interrupt(cause);
-            }
-        });
+    private CommandResult apply(KvWrite write) {
+        store.startTokensAfter(node.lastToken());
+        CommandResult result = store.apply(
+                write, new WriteContext("", node.clock.millis(), Store.MAX_BYTES, records::changed, lease -> {}));
+        node.tokenGranted(store.totals().lastLease());
+        return result;
     }
 
-    private Optional<NextRun> next() {
-        Instant now = node.clock.instant();
-        NextRun scheduled = NextRun.scheduled(definition.times(), definition.catchesUp(), doneUntil, now);
-        return NextRun.choose(Optional.of(scheduled), repetition, requested, isPaused, now)
-                .filter(run -> isRegistered);
-    }
-
-    void startIfDue() {
-        next().filter(run -> running.isEmpty() && node.hasQuorum()).ifPresent(run -> {
-            if (run.at().isAfter(node.clock.instant())) {
-                timer.ifPresent(node.clock::cancel);
-                timer = Optional.of(node.clock.at(run.at(), this::startIfDue));
-            } else {
-                start(run, definition);
-            }
-        });
-    }
-
-    private void start(NextRun next, Definition job) {
-        Attempt attempt = next.attempt().begun(job.options(), node.clock.instant());
-        var run = new Run(next.due(), attempt.number(), node.nextToken());
-        doneUntil = next.due().isAfter(doneUntil) ? next.due() : doneUntil;
-        requested = requested.filter(next.due()::isBefore);
-        repetition = Optional.empty();
-        interruption = Optional.empty();
+    private void begin(JobTask task, JobRun run) {
         Thread thread = threads.start(name, () -> {
-            Optional<String> thrown = call(job.task(), run);
-            node.change(() -> end(attempt, job.options(), thrown));
+            Optional<String> thrown = call(task, run);
+            node.change(() -> {
+                running = Optional.empty();
+                rules.ended(name, thrown, node.clock.instant());
+                evaluate();
+            });
         });
-        running = Optional.of(new Running(
-                thread,
-                new RunStatus(
-                        name,
-                        run.due(),
-                        run.attempt(),
-                        InMemoryAwa.NODE,
-                        RunState.RUNNING,
-                        node.clock.instant(),
-                        OptionalLong.empty(),
-                        Optional.empty())));
-        job.options().timeLimit().ifPresent(limit -> interruptAfter(limit, Interruption.TIME_LIMIT));
+        running = Optional.of(thread);
         threads.expectEnd(thread);
     }
 
@@ -170,71 +195,5 @@ final class InMemoryJob {
             node.failed("the scheduled task " + name, e);
             return Optional.of(e.toString());
         }
-    }
-
-    private void end(Attempt attempt, JobOptions options, Optional<String> thrown) {
-        Instant now = node.clock.instant();
-        RunStatus run = running.orElseThrow().status();
-        Optional<String> failure = Interruption.failure(interruption, thrown);
-        ended = ended.with(new RunStatus(
-                name,
-                run.due(),
-                run.attempt(),
-                run.node(),
-                failure.isEmpty() ? RunState.DONE : RunState.FAILED,
-                run.began(),
-                OptionalLong.of(Duration.between(run.began(), now).toMillis()),
-                failure));
-        repetition = attempt.ended(options, interruption, thrown.isPresent(), !isRegistered, now)
-                .repetition(run.due());
-        doneUntil = definition.times().isFixedDelay() ? now : doneUntil;
-        running = Optional.empty();
-        startIfDue();
-    }
-
-    List<RunStatus> runs() {
-        return running.map(run -> ended.with(run.status())).orElse(ended).runs();
-    }
-
-    Optional<ScheduleStatus> lastRun() {
-        return runs().stream()
-                .findFirst()
-                .map(run -> new ScheduleStatus(
-                        name,
-                        definition.times().text(),
-                        run.due(),
-                        run.node(),
-                        run.outcome(),
-                        run.began(),
-                        run.durationMillis().stream()
-                                .mapToObj(run.began()::plusMillis)
-                                .findAny(),
-                        run.message(),
-                        next().map(NextRun::at)));
-    }
-
-    JobStatus status() {
-        Optional<String> problem = lastRun().flatMap(ScheduleStatus::message);
-        return new JobStatus(
-                name,
-                definition.times().text(),
-                state(problem.isPresent()),
-                isRegistered ? List.of(InMemoryAwa.NODE) : List.of(),
-                next().map(NextRun::at),
-                ended.lastSuccess(),
-                problem);
-    }
-
-    private JobState state(boolean hasFailed) {
-        if (running.isPresent()) {
-            return JobState.RUNNING;
-        }
-        if (!isRegistered || isPaused) {
-            return isRegistered ? JobState.PAUSED : JobState.UNREGISTERED;
-        }
-        if (repetition.isPresent()) {
-            return JobState.RETRYING;
-        }
-        return hasFailed ? JobState.FAILED : JobState.WAITING;
     }
 }

@@ -3,18 +3,24 @@ package io.arewealive.test;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
+import io.arewealive.core.failover.jobs.JobSection;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.JobOperation;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobTask;
 import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Schedule;
 import io.arewealive.internal.DueTimes;
-import io.arewealive.internal.Interruption;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.RemedyStyle;
 import io.arewealive.status.Section;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -31,35 +37,33 @@ final class InMemoryJobs implements Jobs {
     }
 
     Registration register(String name, Schedule schedule, JobOptions options, JobTask task) {
-        var definition =
-                new InMemoryJob.Definition(DueTimes.of(schedule, options), schedule.catchesUp(), options, task);
-        return jobs.computeIfAbsent(name, unused -> new InMemoryJob(name, definition, node, threads))
-                .register(definition);
+        DueTimes times = DueTimes.of(schedule, options);
+        return jobs.computeIfAbsent(name, this::newJob).register(times, schedule.catchesUp(), options, task);
     }
 
-    /** Starts the jobs that became due while there was no quorum. */
-    void startMissed() {
-        jobs.values().forEach(InMemoryJob::startIfDue);
+    private InMemoryJob newJob(String name) {
+        return new InMemoryJob(name, node, threads);
     }
 
-    void interrupt(Interruption cause) {
-        jobs.values().forEach(job -> job.interrupt(cause));
+    void quorumChanged() {
+        jobs.values().forEach(InMemoryJob::quorumChanged);
+    }
+
+    void interrupt() {
+        jobs.values().forEach(InMemoryJob::interrupt);
     }
 
     ClusterStatus addTo(ClusterStatus status) {
+        List<JobSection> all = jobs.values().stream().map(InMemoryJob::status).toList();
         return status.with(
                         Section.JOBS,
-                        jobs.values().stream().map(InMemoryJob::status).toList())
+                        all.stream().flatMap(job -> job.jobs().stream()).toList())
                 .with(
                         Section.SCHEDULES,
-                        jobs.values().stream()
-                                .flatMap(job -> job.lastRun().stream())
-                                .toList())
+                        all.stream().flatMap(job -> job.lastRuns().stream()).toList())
                 .with(
                         Section.RUNS,
-                        jobs.values().stream()
-                                .flatMap(job -> job.runs().stream())
-                                .toList());
+                        all.stream().flatMap(job -> job.runs().stream()).toList());
     }
 
     /** Removes all jobs, and waits in real time for each run up to its stop timeout. */
@@ -83,25 +87,17 @@ final class InMemoryJobs implements Jobs {
     @Override
     public Outcome change(CommandId commandId, JobOperation operation, String name, Duration timeout) {
         return node.compute(() -> {
-            InMemoryJob job = jobs.get(name);
-            if (job == null) {
-                return new Outcome.Refused(commandId, Refusal.INVALID, "there is no job \"" + name + "\"");
-            }
-            if (operation == JobOperation.FORGET && (job.isRegistered() || job.isRunning())) {
-                return new Outcome.Refused(commandId, Refusal.INVALID, "an instance still has or runs the job " + name);
-            }
-            if (operation == JobOperation.RUN_NOW && !job.isRegistered()) {
-                return new Outcome.Refused(commandId, Refusal.INVALID, "no instance has the job " + name);
+            InMemoryJob job = Optional.ofNullable(jobs.get(name)).orElseGet(() -> newJob(name));
+            KvWrite write;
+            try {
+                write = job.writeFor(operation);
+            } catch (RejectedException e) {
+                return new Outcome.Refused(commandId, Refusal.INVALID, e.describe(Wording.of(RemedyStyle.JAVA_CALLS)));
             }
             if (!node.hasQuorum()) {
                 return new Outcome.NoQuorum(commandId, InMemoryAwa.NO_QUORUM);
             }
-            switch (operation) {
-                case RUN_NOW -> job.request();
-                case PAUSE -> job.setPaused(true);
-                case RESUME -> job.setPaused(false);
-                case FORGET -> jobs.remove(name);
-            }
+            job.change(write);
             return new Outcome.Done(commandId, ++lastChange, false, 1);
         });
     }

@@ -2,7 +2,9 @@ package io.arewealive.test;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
-import io.arewealive.command.Refusal;
+import io.arewealive.core.consensus.CommandResult;
+import io.arewealive.core.consensus.keyvalue.KvView;
+import io.arewealive.core.remedy.SharedTexts;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvChanges;
@@ -15,6 +17,7 @@ import io.arewealive.kv.KvStats;
 import io.arewealive.kv.KvWatch;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Reading;
+import io.arewealive.status.RemedyStyle;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,17 +28,18 @@ import java.util.function.Supplier;
 /** The key-value store of an in-memory node: checks arguments and the quorum, and applies each command at most once. Thread-safe. */
 final class InMemoryKeyValue implements KeyValue {
 
+    private static final String AUTHOR = "operator";
     private static final String CLOSED = "this node is closed";
 
     private final NodeContext node;
     private final ChangeHistory history;
-    private final KeyTable keys;
-    private final Map<CommandId, Outcome> outcomes = new HashMap<>();
+    private final Store store;
+    private final Map<CommandId, CommandResult> results = new HashMap<>();
 
-    InMemoryKeyValue(NodeContext node, Leases leases) {
+    InMemoryKeyValue(NodeContext node, Store store, ChangeHistory history) {
         this.node = node;
-        this.history = new ChangeHistory(node);
-        this.keys = new KeyTable(node, leases, history);
+        this.store = store;
+        this.history = history;
     }
 
     @Override
@@ -46,7 +50,7 @@ final class InMemoryKeyValue implements KeyValue {
     @Override
     public Reading<Optional<KvEntry>> get(String key, Consistency consistency, Duration timeout) {
         requireNotOwn(KvKeys.requireKey(key));
-        return node.read(() -> read(consistency, timeout, () -> keys.find(key)));
+        return node.read(() -> read(consistency, timeout, () -> store.view().find(key)));
     }
 
     @Override
@@ -55,7 +59,7 @@ final class InMemoryKeyValue implements KeyValue {
         String path = KvKeys.requireDirectory(directory);
         requireNotOwn(path + "/");
         requireLimit(limit);
-        return node.read(() -> read(consistency, timeout, () -> keys.list(path, after, limit)));
+        return node.read(() -> read(consistency, timeout, () -> store.view().list(path, after, limit)));
     }
 
     private <T> Reading<T> read(Consistency consistency, Duration timeout, Supplier<T> query) {
@@ -85,18 +89,15 @@ final class InMemoryKeyValue implements KeyValue {
                         ? new Outcome.NoLeader(commandId, "nothing was written, because " + CLOSED)
                         : new Outcome.NoQuorum(commandId, InMemoryAwa.NO_QUORUM);
             }
-            if (write instanceof KvWrite.Put put && put.lease() == KvWrite.NEW_LEASE) {
-                return new Outcome.Refused(commandId, Refusal.LEASE_GONE, "only a transaction can grant a new lease");
-            }
-            return applyOnce(commandId, writes);
+            boolean isRepeated = results.containsKey(commandId);
+            CommandResult result = results.computeIfAbsent(commandId, id -> store.apply(write, AUTHOR));
+            return outcome(result, commandId, isRepeated);
         });
     }
 
-    private Outcome applyOnce(CommandId id, List<KvWrite> writes) {
-        if (outcomes.get(id) instanceof Outcome.Done done) {
-            return new Outcome.Done(id, done.number(), done.lease(), true, done.copies());
-        }
-        return outcomes.computeIfAbsent(id, key -> keys.apply(id, writes));
+    private static Outcome outcome(CommandResult result, CommandId id, boolean isRepeated) {
+        String message = SharedTexts.in(RemedyStyle.JAVA_CALLS, result.message());
+        return new CommandResult(result.code(), result.number(), result.lease(), message).outcome(id, isRepeated);
     }
 
     @Override
@@ -126,12 +127,22 @@ final class InMemoryKeyValue implements KeyValue {
 
     @Override
     public List<KvLease> leases() {
-        return node.read(keys::leases);
+        return node.read(() -> store.view().leases(MAX_RESULTS));
     }
 
     @Override
     public KvStats stats() {
-        return node.read(keys::stats);
+        return node.read(() -> {
+            KvView.Totals totals = store.view().totals();
+            return new KvStats(
+                    totals.revision(),
+                    0,
+                    totals.keys(),
+                    totals.bytes(),
+                    Store.MAX_BYTES,
+                    totals.leases(),
+                    node.lastToken());
+        });
     }
 
     static void requireTimeout(Duration timeout) {

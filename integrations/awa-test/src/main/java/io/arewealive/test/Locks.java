@@ -2,7 +2,6 @@ package io.arewealive.test;
 
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.LockAttempt;
-import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
 import java.time.Duration;
@@ -14,14 +13,14 @@ import java.util.Map;
 final class Locks {
 
     private final NodeContext node;
-    private final Leases leases;
+    private final Store store;
     private final Map<String, Object> holders = new HashMap<>();
     /** The threads of the tasks whose locks are being renewed, by the fencing token. */
     private final Map<Long, Thread> tasks = new HashMap<>();
 
-    Locks(NodeContext node, Leases leases) {
+    Locks(NodeContext node, Store store) {
         this.node = node;
-        this.leases = leases;
+        this.store = store;
     }
 
     LockAttempt attempt(String name, Duration atMost) {
@@ -41,7 +40,7 @@ final class Locks {
     LockAttempt attemptForTask(String name, Duration atMost) {
         LockAttempt attempt = attempt(name, atMost);
         attempt.acquired().ifPresent(lock -> {
-            leases.cancelTimer(lock.token());
+            store.cancelTimer(lock.token());
             tasks.put(lock.token(), Thread.currentThread());
         });
         return attempt;
@@ -57,7 +56,7 @@ final class Locks {
     }
 
     void interruptTasks() {
-        tasks.keySet().forEach(leases::renew);
+        tasks.keySet().forEach(store::startTimer);
         tasks.values().forEach(Thread::interrupt);
         tasks.clear();
     }
@@ -121,7 +120,7 @@ final class Locks {
         @Override
         public void closeAfter(Duration time) {
             node.change(() -> {
-                if (!isClosed && node.hasQuorum() && leases.isActive(lease)) {
+                if (!isClosed && node.hasQuorum() && store.isActive(lease)) {
                     release(time);
                 }
                 isClosed = true;
@@ -135,7 +134,7 @@ final class Locks {
 
         private void release(Duration delay) {
             if (delay.compareTo(KvWrite.MIN_LEASE) < 0) {
-                leases.end(lease);
+                store.revokeLock(lease);
                 holders.remove(name);
             } else {
                 replaceLease(validated(delay));
@@ -143,8 +142,8 @@ final class Locks {
         }
 
         private void replaceLease(Duration timeToLive) {
-            leases.end(lease);
-            lease = leases.grant(timeToLive, KvKeys.ownAuthor(InMemoryAwa.NODE), expired -> holders.remove(name));
+            store.revokeLock(lease);
+            lease = store.grantLock(timeToLive, () -> holders.remove(name));
         }
 
         private Instant trustedUntil(Duration atMost) {

@@ -118,6 +118,10 @@ final class NodeContext {
         return ++lastToken;
     }
 
+    synchronized void tokenGranted(long token) {
+        lastToken = Math.max(lastToken, token);
+    }
+
     synchronized long lastToken() {
         return lastToken;
     }

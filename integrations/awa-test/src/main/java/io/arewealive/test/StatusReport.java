@@ -7,6 +7,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Role;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -68,10 +69,15 @@ record StatusReport(NodeContext node, NodeId id, Instant start) {
         List<Problem> problems = new ArrayList<>();
         if (!node.hasQuorum() && !node.isClosed()) {
             problems.add(new Problem(
-                    Severity.CRITICAL, "cluster", "no quorum: " + InMemoryAwa.NO_QUORUM, "call regainQuorum()"));
+                    ProblemCode.NO_QUORUM,
+                    Severity.CRITICAL,
+                    "cluster",
+                    "no quorum: " + InMemoryAwa.NO_QUORUM,
+                    "call regainQuorum()"));
         }
         for (Throwable failure : node.failures()) {
             problems.add(new Problem(
+                    ProblemCode.THREAD_FAILED,
                     Severity.WARNING,
                     InMemoryAwa.NODE,
                     "a task, job or listener failed: " + failure,
