@@ -55,7 +55,7 @@ class ServiceLinksTest {
                 withServices.warnings().stream()
                         .map(problem -> problem.key())
                         .filter(key -> !key.matches(
-                                "AWA_(SERVICES|INSTANCES)_.*")) // any such name may be that of a monitored service
+                                "AWA_(SERVICES|MACHINES)_.*")) // any such name may be that of a monitored service
                         .sorted()
                         .toList());
     }

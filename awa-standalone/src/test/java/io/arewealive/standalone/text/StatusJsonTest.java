@@ -112,7 +112,7 @@ class StatusJsonTest {
                 "{\"total\":2,\"online\":1,\"suspect\":0,\"offline\":0,\"left\":0,\"unknown\":1}",
                 JsonText.line(JSON.getJsonObject("summary")));
         assertEquals(
-                "{\"severity\":\"warning\",\"subject\":\"db-9\",\"message\":\"was never heard\",\"remedy\":\"start it\"}",
+                "{\"severity\":\"warning\",\"subject\":\"db-9\",\"message\":\"was never heard\",\"remedy\":\"start it\",\"code\":\"unknown\"}",
                 JsonText.line(JSON.getJsonArray("problems").getJsonObject(0)));
     }
 

@@ -6,10 +6,11 @@ public enum OfflineReason {
     PROCESS_ENDED("process ended"),
     /** It is a permanent node that left gracefully long ago. */
     DID_NOT_RETURN("left and did not return"),
+    
+    /** Any other reason; its text is only shown. */
+    OTHER(""),
     /** It has been silent for too long. */
-    UNREACHABLE("unreachable"),
-    /** Anything else; its text is only shown. */
-    OTHER("");
+    UNREACHABLE("unreachable");
 
     private final String text;
 

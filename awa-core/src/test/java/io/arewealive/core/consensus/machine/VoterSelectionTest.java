@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine;
 
+import io.arewealive.status.ProblemCode;
 import static io.arewealive.core.simulation.LocalCluster.id;
 import static io.arewealive.core.simulation.LocalCluster.node;
 import static io.arewealive.core.simulation.LocalCluster.witness;
@@ -100,7 +101,7 @@ class VoterSelectionTest {
         for (int viewer = 1; viewer <= 2; viewer++) {
             List<Problem> problems = cluster.host(viewer).snapshot().status().problems();
             assertEquals(
-                    List.of(new Problem(
+                    List.of(new Problem(ProblemCode.NO_REDUNDANCY,
                             Severity.INFO,
                             "cluster",
                             "the loss of n1 would stop all writes until it is back; the loss of n2 would leave a single"

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.status.ProblemCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
@@ -92,7 +93,7 @@ class LeadershipViewTest {
         write(new KvWrite.Unset("awa/leadership/report"));
 
         assertEquals(
-                List.of(new Problem(
+                List.of(new Problem(ProblemCode.LEADERSHIP_VACANT,
                         Severity.WARNING,
                         "leadership report",
                         "it has no leader: none of its candidates is online (db-1, db-2)",
@@ -120,7 +121,7 @@ class LeadershipViewTest {
         write(new KvWrite.Set("awa/leadership/x; reboot", KvValue.of("?"), 0));
 
         assertEquals(
-                List.of(new Problem(
+                List.of(new Problem(ProblemCode.RECORD_UNREADABLE,
                         Severity.WARNING,
                         "leadership report",
                         "its leader cannot be determined, and no node takes over: awa/leadership/report: it has"

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.status.RemedyStyle;
 import static io.arewealive.core.failover.packages.SimCluster.NAME;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -93,12 +94,11 @@ class PackageScenariosTest {
         cluster.run(10);
 
         assertLinesMatch(
-                List.of("start n1; or restore the quorum, .* --force"),
+                List.of("start n1; or .* --force \\(once there is a quorum\\)"),
                 PackageProblems.of(
                                 List.of(cluster.shown()),
                                 cluster.records(),
-                                cluster.status(cluster.hosts.get(1)),
-                                Wording.COMMANDS)
+                                cluster.status(cluster.hosts.get(1)), new Wording(RemedyStyle.COMMANDS, false))
                         .stream()
                         .map(Problem::remedy)
                         .toList());

@@ -90,7 +90,7 @@ class ActionsSnapshotTest {
                     assertTrue(snapshot()
                             .waitsFor(actions.get(id + 1))
                             .orElseThrow()
-                            .contains("awa action retry " + id));
+                            .contains("action " + id + ", which went wrong"));
                 }
             }
             actions.remove(id);
