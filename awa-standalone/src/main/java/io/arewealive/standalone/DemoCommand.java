@@ -1,6 +1,10 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Printing;
+import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.demo.DemoCluster;
 import io.arewealive.standalone.demo.DemoException;
 import io.arewealive.standalone.demo.DemoTask;

@@ -1,6 +1,48 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.settings.Sources;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Group;
+import io.arewealive.standalone.cli.Output;
+import io.arewealive.standalone.cli.Shell;
+import io.arewealive.standalone.cli.Terminal;
+import io.arewealive.standalone.command.failover.DriverCommand;
+import io.arewealive.standalone.command.failover.ExecGroup;
+import io.arewealive.standalone.command.failover.LeadershipGroup;
+import io.arewealive.standalone.command.failover.MasterCommand;
+import io.arewealive.standalone.command.failover.PackageGroup;
+import io.arewealive.standalone.command.failover.ScheduleGroup;
+import io.arewealive.standalone.command.kv.KvGroup;
+import io.arewealive.standalone.command.kv.KvValueCommand;
+import io.arewealive.standalone.command.monitoring.ActionGroup;
+import io.arewealive.standalone.command.monitoring.CheckCommand;
+import io.arewealive.standalone.command.monitoring.InstancesGroup;
+import io.arewealive.standalone.command.monitoring.JsonCommand;
+import io.arewealive.standalone.command.monitoring.LocalCheckCommand;
+import io.arewealive.standalone.command.monitoring.ServicesGroup;
+import io.arewealive.standalone.command.nodes.LogGroup;
+import io.arewealive.standalone.command.nodes.MaintenanceGroup;
+import io.arewealive.standalone.command.nodes.MemberGroup;
+import io.arewealive.standalone.command.nodes.NodeGroup;
+import io.arewealive.standalone.command.recovery.BackupCommand;
+import io.arewealive.standalone.command.recovery.BundleCommand;
+import io.arewealive.standalone.command.recovery.DoctorCommand;
+import io.arewealive.standalone.command.recovery.RecoverCommand;
+import io.arewealive.standalone.command.recovery.RestoreCommand;
+import io.arewealive.standalone.command.server.RunServerCommand;
+import io.arewealive.standalone.command.server.StopTrigger;
+import io.arewealive.standalone.command.setup.ConfigGroup;
+import io.arewealive.standalone.command.setup.InitCommand;
+import io.arewealive.standalone.command.setup.JoinCommand;
+import io.arewealive.standalone.command.setup.JoinTokenGroup;
+import io.arewealive.standalone.command.setup.KeysGroup;
+import io.arewealive.standalone.command.status.ChangesCommand;
+import io.arewealive.standalone.command.status.EventsCommand;
+import io.arewealive.standalone.command.status.HistoryCommand;
+import io.arewealive.standalone.command.status.MibCommand;
+import io.arewealive.standalone.command.status.NagiosGroup;
+import io.arewealive.standalone.command.status.RehearseCommand;
+import io.arewealive.standalone.command.status.StatusCommand;
 import io.arewealive.standalone.control.JmxServers;
 import io.arewealive.standalone.control.ReadOnlyRefusal;
 import java.io.FileDescriptor;
@@ -72,7 +114,7 @@ public final class Main implements Callable<Integer> {
         return Exit.USAGE;
     }
 
-    static CommandLine commands(Shell shell, String... arguments) {
+    public static CommandLine commands(Shell shell, String... arguments) {
         return commands(shell, new StopTrigger(), arguments);
     }
 

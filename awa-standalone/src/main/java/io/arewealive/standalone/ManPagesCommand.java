@@ -3,6 +3,7 @@ package io.arewealive.standalone;
 import io.arewealive.core.settings.Catalogue;
 import io.arewealive.core.settings.KeySpec;
 import io.arewealive.core.settings.SharedSettings;
+import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.system.Installation;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,9 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.settings.Sources;
+import io.arewealive.standalone.cli.Output;
+import io.arewealive.standalone.cli.Shell;
+import io.arewealive.standalone.cli.Terminal;
 import io.arewealive.text.Screen;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -13,23 +16,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Runs commands with a fake server and a fake terminal. */
-final class CommandFixture {
+public final class CommandFixture {
 
-    final FakeServers servers = new FakeServers();
+    public final FakeServers servers = new FakeServers();
 
     private final Path home;
     private final Map<String, String> environment = new TreeMap<>();
     private boolean isTerminal;
     private String input = "";
 
-    CommandFixture(Path home) {
+    public CommandFixture(Path home) {
         this.home = home;
     }
 
     /** The exit code and the output of a command. */
     record Run(int code, String out, String err) {}
 
-    CommandFixture onTerminal(String input) {
+    public CommandFixture onTerminal(String input) {
         isTerminal = true;
         this.input = input;
         return this;
@@ -47,7 +50,7 @@ final class CommandFixture {
         return new Run(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    Shell shell(OutputStream out, OutputStream err) {
+    public Shell shell(OutputStream out, OutputStream err) {
         var terminal = new Terminal(
                 isTerminal,
                 isTerminal,

@@ -37,6 +37,8 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeChange;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;

@@ -26,10 +26,10 @@ import java.util.concurrent.CountDownLatch;
 import org.mockito.Mockito;
 
 /** A fake server that responds at every address, unless it is configured to fail. */
-final class FakeServers implements Servers {
+public final class FakeServers implements Servers {
 
     final NodeTable nodes = Mockito.mock(NodeTable.class);
-    final KeyValue keyValue = Mockito.mock(KeyValue.class);
+    public final KeyValue keyValue = Mockito.mock(KeyValue.class);
     final Events events = Mockito.mock(Events.class);
     final Maintenance maintenance = Mockito.mock(Maintenance.class);
     final Settings settings = Mockito.mock(Settings.class);

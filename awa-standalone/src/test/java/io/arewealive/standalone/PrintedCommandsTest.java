@@ -3,6 +3,7 @@ package io.arewealive.standalone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.standalone.cli.Group;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

@@ -1,6 +1,9 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.settings.Sources;
+import io.arewealive.standalone.cli.Output;
+import io.arewealive.standalone.cli.Shell;
+import io.arewealive.standalone.cli.Terminal;
 import io.arewealive.standalone.control.JmxServers;
 import io.arewealive.text.Screen;
 import java.io.BufferedReader;

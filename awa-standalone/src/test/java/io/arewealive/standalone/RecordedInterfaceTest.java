@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.Awa;
 import io.arewealive.core.settings.Catalogue;
 import io.arewealive.jmx.Server;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Shell;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Field;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.core.settings.Catalogue;
 import io.arewealive.core.settings.KeySpec;
 import io.arewealive.core.settings.SharedSettings;
+import io.arewealive.standalone.cli.Shell;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

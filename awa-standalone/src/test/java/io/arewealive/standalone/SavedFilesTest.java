@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.check.CheckTerms;
 import io.arewealive.core.monitoring.check.CheckDefinition;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.clustd.ClustdFile;
+import io.arewealive.standalone.command.failover.ScriptVariables;
+import io.arewealive.standalone.command.failover.ScriptVariablesTest;
+import io.arewealive.standalone.command.monitoring.CheckFile;
 import io.arewealive.testkit.SavedAs;
 import java.io.IOException;
 import java.io.OutputStream;

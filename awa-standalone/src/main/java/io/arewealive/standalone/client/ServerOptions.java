@@ -1,0 +1,107 @@
+package io.arewealive.standalone.client;
+
+import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.ConfigLoader;
+import io.arewealive.jmx.Server;
+import io.arewealive.standalone.cli.LauncherPlan;
+import io.arewealive.standalone.cli.Seconds;
+import io.arewealive.standalone.cli.Shell;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options that select the server and limit the time to wait. */
+public final class ServerOptions {
+
+    @Option(
+            names = "--at",
+            paramLabel = "HOST:PORT",
+            description = "Connect to the server with this JMX port, as the user in the settings (awa.jmx.client).")
+    private @Nullable String at;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "Connect to the server with this data directory.")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Read the data directory from this" + " configuration file.")
+    private @Nullable Path config;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "S",
+            converter = Seconds.class,
+            description = "Timeout in seconds, or with a unit (500ms, 2m).")
+    private Duration timeout = Duration.ofSeconds(5);
+
+    @Option(names = "--no-input", description = "Never prompt for input.")
+    private boolean noInput;
+
+    private @Nullable Path resolvedDirectory;
+
+    public Server connect(Shell shell) {
+        if (at != null) {
+            return shell.servers().at(new ServerAccess(settings(shell)).to(at), timeout);
+        }
+        return shell.servers().of(dataDirectory(shell), timeout);
+    }
+
+    /**
+     * Returns the data directory. The result is kept for the duration of the command, so that it does not switch to another server while
+     * the selected one is unavailable.
+     */
+    public synchronized Path dataDirectory(Shell shell) {
+        if (resolvedDirectory == null) {
+            resolvedDirectory = new DataDirectoryFinder(shell.sources(), config).findServer(data, shell.servers());
+        }
+        return resolvedDirectory;
+    }
+
+    /** Returns whether the server was selected by its address, so that its data directory is unknown. */
+    public boolean isSelectedByAddress() {
+        return at != null;
+    }
+
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /** Extends the timeout, for an operation that takes long. */
+    public void waitAtLeast(Duration least) {
+        timeout = Collections.max(List.of(timeout, least));
+    }
+
+    boolean noInput() {
+        return noInput;
+    }
+
+    @Nullable Path data() {
+        return data;
+    }
+
+    @Nullable Path config() {
+        return config;
+    }
+
+    /** Returns the settings that a server started with these options would use. */
+    public AwaConfig settings(Shell shell) {
+        return ConfigLoader.load(plan(), shell.sources().get());
+    }
+
+    LauncherPlan plan() {
+        Map<String, String> options = new TreeMap<>();
+        if (data != null) {
+            options.put("awa.data", data.toString());
+        }
+        if (config != null) {
+            options.put("awa.config", config.toString());
+        }
+        return new LauncherPlan(options);
+    }
+}

@@ -1,0 +1,134 @@
+package io.arewealive.standalone.command.failover;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.core.failover.packages.DesiredPackageState;
+import io.arewealive.core.failover.packages.PackageDefinition;
+import io.arewealive.core.failover.packages.PackageRecords;
+import io.arewealive.core.records.RecordType;
+import io.arewealive.failover.PackageChange;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.jmx.Server;
+import io.arewealive.kv.Consistency;
+import io.arewealive.kv.KvEntry;
+import io.arewealive.kv.Reading;
+import io.arewealive.node.Node;
+import io.arewealive.show.Words;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.status.Section;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+
+/** Reads the definitions and states of packages through a server, and waits until they stop or move. */
+final class KnownPackages {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    /** Additional time for the writes and status checks between a stop and a start. */
+    private static final Duration EXTRA_TIME = Duration.ofSeconds(10);
+
+    private KnownPackages() {}
+
+    /** Returns the state that operators want for a package. */
+    static DesiredPackageState desiredState(Server server, String name) {
+        return find(server, PackageRecords.DESIRED_STATES, name).orElse(DesiredPackageState.DEFAULT);
+    }
+
+    private static <T> Optional<T> find(Server server, RecordType<T> type, String name) {
+        return server.keyValue().get(type.key(name), Consistency.LOCAL, Duration.ofSeconds(5))
+                        instanceof Reading.Found<Optional<KvEntry>> found
+                ? found.value().flatMap(entry -> type.find(name, entry.value()))
+                : Optional.empty();
+    }
+
+    static PackageDefinition definition(Server server, String name) {
+        return find(server, PackageRecords.DEFINITIONS, name).orElse(PackageDefinition.DEFAULT);
+    }
+
+    static Map<String, PackageDefinition> definitions(Server server) {
+        return packages(server).stream()
+                .collect(Collectors.toMap(PackageStatus::name, each -> definition(server, each.name())));
+    }
+
+    static List<PackageStatus> packages(Server server) {
+        return server.status().sections().of(Section.PACKAGES);
+    }
+
+    static PackageStatus existing(Server server, String name) {
+        return packages(server).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailed(
+                        Exit.FAILED,
+                        "no package is named \"" + name
+                                + "\"; list all with awa package status, or create one with awa package init FILE"));
+    }
+
+    /**
+     * Stops a package and waits until it is stopped.
+     *
+     * @throws CommandFailed if it is not stopped in time; it is not deleted in that case
+     */
+    static void stop(Server server, String name, Duration timeout) {
+        Outcome outcome =
+                new ServerPackages(server).change(server.packages().newCommandId(), PackageChange.stop(name), timeout);
+        if (!outcome.isDone()) {
+            throw new CommandFailed(Exit.FAILED, "nothing was deleted: " + outcome.explain());
+        }
+        long begin = System.nanoTime();
+        PackageStatus now = existing(server, name);
+        while (now.state() != PackageState.HALTED) {
+            if (System.nanoTime() - begin > timeout.toNanos()) {
+                throw new CommandFailed(
+                        Exit.FAILED,
+                        "package \"" + name + "\" is not stopped yet on "
+                                + now.node().orElse("its node")
+                                + now.problem().map(why -> " (" + why + ")").orElse("")
+                                + ", so it was not deleted; check it with awa package status " + name
+                                + ", and repeat the command when it is halted, or with --force if you are sure that it does not run");
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            now = existing(server, name);
+        }
+    }
+
+    /**
+     * Waits until a package runs on a node, for as long as its stop and its start may take.
+     *
+     * @throws CommandFailed if it does not run there within that time
+     */
+    static void awaitArrival(Server server, String name, String node) {
+        PackageDefinition definition = definition(server, name);
+        Duration timeout = definition.stop().plus(definition.start()).plus(EXTRA_TIME);
+        long begin = System.nanoTime();
+        PackageStatus now = existing(server, name);
+        while (!(now.node().filter(node::equals).isPresent() && now.state().isRunning())) {
+            if (System.nanoTime() - begin > timeout.toNanos()) {
+                throw new CommandFailed(
+                        Exit.FAILED,
+                        "package \"" + name + "\" is not running on " + node + " after " + timeout.toSeconds()
+                                + " s: it is "
+                                + Words.of(now.state())
+                                + now.node().map(at -> " on " + at).orElse("")
+                                + now.problem().map(why -> " (" + why + ")").orElse("")
+                                + "; it moves there as soon as possible. For a failed start see awa events, otherwise awa package explain "
+                                + name
+                                + "; to cancel the move run awa package unbind " + name);
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            now = existing(server, name);
+        }
+    }
+
+    static String requireNode(Server server, String node) {
+        return server.nodes()
+                .find(node)
+                .map(Node::name)
+                .orElseThrow(() -> new CommandFailed(
+                        Exit.FAILED, "no node has the name or id \"" + node + "\"; list all with: awa node list"));
+    }
+}

@@ -1,0 +1,185 @@
+package io.arewealive.standalone.command.failover;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.agents.Resources;
+import io.arewealive.core.failover.packages.ControlFile;
+import io.arewealive.core.failover.packages.PackageDefinition;
+import io.arewealive.core.failover.packages.PackageVariables;
+import io.arewealive.core.process.ScriptForm;
+import io.arewealive.core.process.ToolPrograms;
+import io.arewealive.core.settings.UsualForms;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads the definition of a package from its control script, which is called with {@code echo VARIABLE}, or from lines {@code VARIABLE=} of
+ * a control file. A script that does not support {@code echo} defines nothing.
+ */
+public final class ScriptVariables {
+
+    private static final int TIMEOUT_SECONDS = 10;
+    private static final Set<String> FLAGS = Set.of("failback", ControlFile.FENCE, PackageVariables.WATCHDOG);
+
+    private final Path script;
+    /** The variables of a control file; empty for a script. */
+    private final Map<String, String> settings;
+
+    private final List<String> warnings = new ArrayList<>();
+
+    public ScriptVariables(Path script) {
+        Optional<ControlFile> file =
+                Optional.of(script).filter(ControlFile::isControlFile).map(ScriptVariables::read);
+        this.settings = new TreeMap<>(file.map(ControlFile::properties).orElse(Map.of()));
+        file.map(ControlFile::warnings).ifPresent(warnings::addAll);
+        if (settings.isEmpty() && (!Files.isRegularFile(script) || !Files.isExecutable(script))) {
+            throw new CommandFailed(
+                    Exit.FAILED,
+                    script + " is not an executable file; create it, and make it" + " executable with: chmod +x");
+        }
+        try {
+            ScriptForm.check(script.toString());
+        } catch (IOException e) {
+            throw new CommandFailed(Exit.FAILED, String.valueOf(e.getMessage()));
+        }
+        this.script = script;
+        file.map(ControlFile::resources).filter(all -> !all.isEmpty()).ifPresent(this::inspect);
+        if (settings.keySet().stream().anyMatch(Resources::isKey)) {
+            throw new CommandFailed(
+                    Exit.FAILED,
+                    script + " has both resources and commands; remove start=, stop= and status=, or the resources");
+        }
+    }
+
+    /** Validates the resources, and replaces them with the time limits that their agents advise. */
+    private void inspect(List<Resource> resources) {
+        try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
+            Resource.Inspection found = Resources.inspect(resources, programs.exec());
+            if (!found.errors().isEmpty()) {
+                throw new CommandFailed(
+                        Exit.FAILED, script + ", " + found.errors().get(0));
+            }
+            found.warnings().forEach(each -> warnings.add(script + ", " + each));
+            settings.keySet().removeIf(Resources::isKey);
+            found.limits()
+                    .forEach((action, limit) -> settings.merge(
+                            action.variable(),
+                            Long.toString(Math.min(limit.toSeconds(), PackageVariables.MAX_SECONDS)),
+                            (chosen, advised) -> chosen.isEmpty() ? advised : chosen));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailed(Exit.FAILED, "interrupted while the agents were read; nothing was written");
+        }
+    }
+
+    private static ControlFile read(Path file) {
+        try {
+            return ControlFile.read(file);
+        } catch (NoSuchFileException e) {
+            throw new CommandFailed(Exit.FAILED, file + " does not exist");
+        } catch (IOException e) {
+            throw new CommandFailed(Exit.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the name of the package. */
+    String name() {
+        return ControlFile.packageName(script);
+    }
+
+    /** Returns what is doubtful in the file, and in the {@link #values} if they have been read. */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** Returns the variables that are defined, by name. Their values are valid. */
+    Map<String, String> values() {
+        try {
+            var variables = new PackageVariables(this::findWithFlags);
+            PackageDefinition unused = variables.definition(); // reads and checks all variables
+            requireKnown(variables.names());
+            return variables.values();
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(Exit.FAILED, script + " says " + e.getMessage());
+        }
+    }
+
+    private void requireKnown(Set<String> variables) {
+        Set<String> known = new TreeSet<>(variables);
+        known.addAll(ControlFile.REQUIRED);
+        settings.keySet().stream()
+                .filter(key -> !known.contains(key))
+                .findFirst()
+                .ifPresent(unknown -> {
+                    throw new CommandFailed(
+                            Exit.FAILED,
+                            script + " says " + unknown + "=, which is not a known variable; use one of "
+                                    + String.join(", ", known));
+                });
+    }
+
+    /** Scripts answer these variables with words of their own, such as {@code manual}. Only a clear yes turns them on. */
+    private Optional<String> findWithFlags(String variable) {
+        return find(variable).map(value -> {
+            if (!FLAGS.contains(variable)
+                    || (variable.equals(PackageVariables.WATCHDOG) && !settings.isEmpty())
+                    || UsualForms.parseFlag(value.toLowerCase(Locale.ROOT)).isPresent()) {
+                return value;
+            }
+            warnings.add(script + " says " + variable + "=" + value + ", which counts as no; write yes or no");
+            return "no";
+        });
+    }
+
+    /** Returns the value of a variable; of a script, this is the first line of its output. */
+    private Optional<String> find(String variable) {
+        if (!settings.isEmpty() && variable.equals(ControlFile.FENCE)) {
+            return settings.containsKey(variable) ? Optional.of("yes") : Optional.empty(); // its value is a command
+        }
+        if (!settings.isEmpty()) {
+            return Optional.ofNullable(settings.get(variable))
+                    .map(UsualForms::unquoted)
+                    .filter(value -> !value.isEmpty());
+        }
+        try {
+            Process process = new ProcessBuilder(script.toString(), "echo", variable)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.PIPE)
+                    .start();
+            process.getOutputStream().close();
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+                throw new CommandFailed(
+                        Exit.FAILED, script + " echo " + variable + " takes longer than " + TIMEOUT_SECONDS + " s");
+            }
+            byte[] said = process.getInputStream().readNBytes(1_000);
+            return process.exitValue() == 0
+                    ? new String(said, UTF_8)
+                            .lines()
+                            .map(String::strip)
+                            .findFirst()
+                            .filter(line -> !line.isEmpty())
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new CommandFailed(Exit.FAILED, script + " cannot be run: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.arewealive.standalone.command.failover;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.packages.PackageOperations;
+import io.arewealive.core.failover.packages.PackageRecords;
+import io.arewealive.core.records.RecordCache;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.failover.PackageChange;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.jmx.RemoteAwaException;
+import io.arewealive.jmx.Server;
+import io.arewealive.kv.Consistency;
+import io.arewealive.kv.KvEntry;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.kv.Reading;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Changes packages through a server. Early versions have no MBean for that; their records are computed here, and written as keys. */
+record ServerPackages(Server server) {
+
+    Outcome define(CommandId id, String name, Map<String, String> variables, Duration timeout) {
+        try {
+            return server.packages().define(id, name, variables, timeout);
+        } catch (RemoteAwaException e) {
+            if (e.reason() != RemoteAwaException.Reason.NO_NODE) {
+                throw e;
+            }
+            return write(id, name, timeout, operations -> operations.define(name, variables));
+        }
+    }
+
+    /** A forced change is left to the commands of the server's own version, which know what its records mean. */
+    Outcome change(CommandId id, PackageChange change, Duration timeout) {
+        try {
+            return server.packages().change(id, change, timeout);
+        } catch (RemoteAwaException e) {
+            if (e.reason() != RemoteAwaException.Reason.NO_NODE || change.force()) {
+                throw e;
+            }
+            return write(id, change.name(), timeout, operations -> operations.change(change));
+        }
+    }
+
+    private Outcome write(CommandId id, String name, Duration timeout, Function<PackageOperations, Change> operation) {
+        List<KvEntry> entries = Stream.concat(
+                        Stream.of(name), KnownPackages.packages(server).stream().map(PackageStatus::name))
+                .distinct()
+                .flatMap(ServerPackages::keysOf)
+                .flatMap(key -> read(key, timeout).stream())
+                .toList();
+        var records = new RecordCache();
+        records.begin(entries, 0, 0);
+        try {
+            Change change = operation.apply(new PackageOperations(records.snapshot(), server.status(), Instant.now()));
+            return server.keyValue().write(id, new KvWrite.All(change.writes()), timeout);
+        } catch (RejectedException e) {
+            throw new CommandFailed(Exit.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Stream<String> keysOf(String name) {
+        return Stream.of(
+                PackageRecords.DEFINITIONS.key(name),
+                PackageRecords.DESIRED_STATES.key(name),
+                PackageRecords.REPORTS.key(name),
+                LeadershipController.holderKey(PackageStatus.LEADERSHIP_PREFIX + name));
+    }
+
+    /** A local copy is sufficient, because the write requires the revision that was read. */
+    private Optional<KvEntry> read(String key, Duration timeout) {
+        Reading<Optional<KvEntry>> reading = server.keyValue().get(key, Consistency.LOCAL, timeout);
+        if (reading instanceof Reading.Found<Optional<KvEntry>> found) {
+            return found.value();
+        }
+        throw new CommandFailed(
+                Exit.FAILED, "nothing was written, because " + key + " cannot be read; see why with: awa status");
+    }
+}

@@ -1,0 +1,155 @@
+package io.arewealive.standalone.command.nodes;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.jmx.Server;
+import io.arewealive.maintenance.Maintenance;
+import io.arewealive.node.Node;
+import io.arewealive.node.NodeId;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Group;
+import io.arewealive.standalone.cli.Shell;
+import io.arewealive.standalone.cli.Times;
+import io.arewealive.standalone.client.WriteCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Maintenance mode for nodes, packages, services and instances. */
+@Command(
+        name = "maintenance",
+        description = "Put nodes into maintenance: their alerts are suppressed, and packages move to other nodes. Or"
+                + " put a package or a service into maintenance: AWA takes no action on it. Maintenance"
+                + " ends automatically.",
+        synopsisSubcommandLabel = "COMMAND")
+public final class MaintenanceGroup extends Group {
+
+    private final Shell shell;
+
+    public MaintenanceGroup(Shell shell) {
+        this.shell = shell;
+    }
+
+    @Override
+    protected List<Object> commands() {
+        return List.of(new OnCommand(shell), new OffCommand(shell));
+    }
+
+    @Command(name = "on", description = "Start a maintenance, or change the end of the current one.")
+    private static final class OnCommand extends TargetCommand {
+
+        @Option(
+                names = "--for",
+                paramLabel = "TIME",
+                converter = Times.class,
+                description = "Duration: 90s, 30m, 2h (the default), 3d.")
+        private Duration time = Maintenance.DEFAULT_TIME;
+
+        @Option(names = "--reason", paramLabel = "T", description = "Reason, shown in the status.")
+        private String reason = "";
+
+        OnCommand(Shell shell) {
+            super(shell);
+        }
+
+        @Override
+        protected void check() {
+            super.check();
+            require(() -> Maintenance.requireTime(time));
+            require(() -> Maintenance.requireReason(reason));
+        }
+
+        @Override
+        protected Outcome edit(Server server, CommandId id, Duration timeout) {
+            return findResource(server)
+                    .map(it -> server.maintenance().beginFor(id, it.longName(), time, reason, timeout))
+                    .orElseGet(() -> server.maintenance().begin(id, target(server), time, reason, timeout));
+        }
+    }
+
+    @Command(name = "off", description = "End a maintenance.")
+    private static final class OffCommand extends TargetCommand {
+
+        OffCommand(Shell shell) {
+            super(shell);
+        }
+
+        @Override
+        protected Outcome edit(Server server, CommandId id, Duration timeout) {
+            return findResource(server)
+                    .map(it -> server.maintenance().endFor(id, it.longName(), timeout))
+                    .orElseGet(() -> server.maintenance().end(id, target(server), timeout));
+        }
+    }
+
+    /** A command for the target of a maintenance. */
+    private abstract static class TargetCommand extends WriteCommand {
+
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "NODE|SERVICE|PACKAGE",
+                description = "Name or id of a node, or name of a package, service or instance (default: the queried"
+                        + " node).")
+        private @Nullable String node;
+
+        @Option(names = "--all", description = "The whole cluster; with off, also every single node.")
+        private boolean all;
+
+        TargetCommand(Shell shell) {
+            super(shell);
+        }
+
+        @Override
+        protected void check() {
+            if (all && node != null) {
+                throw usageError("a name and --all exclude each other");
+            }
+        }
+
+        /**
+         * Returns the package, service or instance of the given name, if any. {@code package.db} or {@code service.db} select one even if
+         * there is a node named db.
+         */
+        Optional<MaintenanceTarget> findResource(Server server) {
+            if (node == null) {
+                return Optional.empty();
+            }
+            String said = node;
+            List<MaintenanceTarget> found = MaintenanceTarget.all(server.status()).stream()
+                    .filter(each -> said.equals(each.name()) || said.equals(each.longName()))
+                    .toList();
+            Optional<Node> same = server.nodes().find(said);
+            if (found.size() + same.stream().count() > 1 && !found.isEmpty()) {
+                String others = found.stream().map(MaintenanceTarget::longName).collect(Collectors.joining(" or "));
+                throw new CommandFailed(
+                        Exit.FAILED,
+                        "\"" + said + "\" is ambiguous; specify " + others
+                                + same.map(each -> ", or for the node " + each.id())
+                                        .orElse(""));
+            }
+            return found.stream().findFirst();
+        }
+
+        Optional<NodeId> target(Server server) {
+            if (all) {
+                return Optional.empty();
+            }
+            if (node == null) {
+                return Optional.of(server.status().viewerId());
+            }
+            return Optional.of(server.nodes()
+                    .find(node)
+                    .map(Node::id)
+                    .orElseThrow(() -> new CommandFailed(
+                            Exit.FAILED,
+                            "no node, package, service or instance is named \"" + node
+                                    + "\"; see awa node list, awa package status and awa services status")));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.arewealive.standalone.command.recovery;
+
+import io.arewealive.core.node.Restoration;
+import io.arewealive.core.storage.log.BackupFile;
+import io.arewealive.core.storage.log.BadBackupException;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/**
+ * A backup that the operator has specified.
+ *
+ * @param file the path as it was specified
+ */
+record BackupInput(Path file, Restoration restoration) {
+
+    /** Reads the file, and fails with a message for the operator if it is not a valid backup. */
+    static BackupInput read(Shell shell, Path file) {
+        Path source = shell.sources().get().workingDirectory().resolve(file);
+        try {
+            if (Files.size(source) > BackupFile.MAX_BYTES) {
+                throw new CommandFailed(
+                        Exit.BAD_INPUT, file + " has " + Files.size(source) + " bytes and is not an AWA backup");
+            }
+            return new BackupInput(file, Restoration.of(Files.readAllBytes(source)));
+        } catch (NoSuchFileException e) {
+            throw new CommandFailed(Exit.BAD_INPUT, "no such file: " + file);
+        } catch (IOException e) {
+            throw new CommandFailed(Exit.BAD_INPUT, "cannot read " + file + ": " + e);
+        } catch (BadBackupException e) {
+            throw notRestorable(file, e);
+        }
+    }
+
+    static CommandFailed notRestorable(Path file, BadBackupException cause) {
+        return new CommandFailed(Exit.BAD_INPUT, file + " cannot be restored: " + cause.getMessage());
+    }
+
+    /** Returns the origin and the size of the content, for people. */
+    String describe() {
+        BackupFile backup = restoration.backup();
+        return "created " + backup.time() + " by cluster " + backup.cluster() + " at index " + backup.index() + ": "
+                + restoration.nodes() + " nodes, " + restoration.keys() + " keys";
+    }
+}

@@ -1,0 +1,99 @@
+package io.arewealive.standalone.command.recovery;
+
+import io.arewealive.core.node.ForcedRecovery;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Shell;
+import io.arewealive.standalone.client.DataDirectoryFinder;
+import io.arewealive.standalone.system.Installation;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Forces a node to continue after the permanent loss of the quorum. Works on the data directory of a stopped server. */
+@Command(
+        name = "recover",
+        description =
+                "Force this stopped server to continue alone, after a majority of the voters is permanently" + " lost.",
+        footer = {
+            "",
+            "Use this only if the data directories of a majority of the voters cannot be recovered. Run it on one"
+                    + " surviving server, the one with the highest version."
+        })
+public final class RecoverCommand implements Callable<Integer> {
+
+    private final Shell shell;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "Data directory of the surviving server.")
+    private @Nullable Path data;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Read the data directory from this" + " configuration file.")
+    private @Nullable Path config;
+
+    @Option(
+            names = "--force",
+            description = "Execute the recovery. Without this option, the command only shows" + " what it would do.")
+    private boolean force;
+
+    public RecoverCommand(Shell shell) {
+        this.shell = shell;
+    }
+
+    @Override
+    public Integer call() {
+        Path directory = new DataDirectoryFinder(shell.sources(), config).findServer(data, shell.servers());
+        try (ForcedRecovery survivor = ForcedRecovery.in(directory)) {
+            if (!force) {
+                explain(survivor, directory).forEach(shell::say);
+                return Exit.FAILED;
+            }
+            requireLostQuorum(survivor);
+            Path former = survivor.recover(Instant.now());
+            shell.print(List.of(
+                    survivor.name() + " continues alone in epoch " + (survivor.epoch() + 1) + ", with version "
+                            + survivor.version() + " of the table",
+                    "its previous log is kept in " + former + "; it is no longer used",
+                    "next: start this server as before (" + Installation.startCommand(directory)
+                            + "), then the others one by one; they copy all data from it"));
+            return Exit.DONE;
+        }
+    }
+
+    private static void requireLostQuorum(ForcedRecovery survivor) {
+        List<String> there = survivor.reachableMajority();
+        if (!there.isEmpty()) {
+            throw new CommandFailed(
+                    Exit.FAILED,
+                    "the quorum is not lost: " + String.join(", ", there) + " can be reached at the port"
+                            + (there.size() == 1 ? "" : "s") + " of the node table, and together with "
+                            + survivor.name()
+                            + " they are a majority. Nothing was changed. Start " + survivor.name()
+                            + " again; to give up those nodes anyway, stop them first");
+        }
+    }
+
+    private static List<String> explain(ForcedRecovery survivor, Path directory) {
+        return List.of(
+                "awa: nothing was changed: this requires --force. It would make " + survivor.name() + " (" + directory
+                        + ") continue without the other nodes:",
+                "  - The voters are " + String.join(", ", survivor.voters()) + ". Afterwards, only " + survivor.name()
+                        + " votes, in epoch " + (survivor.epoch() + 1) + ", until other nodes have caught up.",
+                "  - It has version " + survivor.version() + " of the table"
+                        + survivor.lastChange()
+                                .map(time -> ", last changed at " + time)
+                                .orElse("")
+                        + ". Changes that other nodes acknowledged and that never reached it are lost.",
+                "  - The other nodes set their logs aside when they connect to it again, and copy all data from"
+                        + " it. Until then they continue as before: if a majority of them still runs somewhere,"
+                        + " stop it first, or the changes that it acknowledges from now on are lost, too.",
+                "  - Do this only if the data directories of a majority cannot be recovered, and on one server"
+                        + " only, the one with the highest version: awa recover --force --data " + directory);
+    }
+}

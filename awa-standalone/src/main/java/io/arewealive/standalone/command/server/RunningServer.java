@@ -1,0 +1,208 @@
+package io.arewealive.standalone.command.server;
+
+import io.arewealive.Awa;
+import io.arewealive.StartException;
+import io.arewealive.config.Setting;
+import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.event.EventStream;
+import io.arewealive.jmx.bean.Beans;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.control.ControlServer;
+import io.arewealive.standalone.logging.ServerErr;
+import io.arewealive.standalone.logging.StderrLog;
+import io.arewealive.standalone.system.StartMarker;
+import io.arewealive.standalone.system.SystemdNotifier;
+import io.arewealive.standalone.text.CommandPlace;
+import io.arewealive.status.LocalState;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+
+/** Runs a started server: opens it for commands, writes its messages, and stops it. */
+final class RunningServer {
+
+    private static final String MEMORY = "memory";
+
+    /** How long to wait until the server has joined and knows its port. If joining takes longer, the configured port is announced. */
+    private static final Duration JOIN_TIMEOUT = Duration.ofMillis(500);
+
+    /** How long to wait for a first node, which checks for an existing cluster before it bootstraps a new one. */
+    private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(3);
+
+    /** How long systemd waits for the server to catch up. It is then ready without a quorum, too, so that the boot continues. */
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How often {@link #maintain} runs; well below {@code WatchdogSec} of the unit. */
+    private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(10);
+
+    private final ServerErr stderr;
+    private final Awa awa;
+    private final SystemdNotifier systemd;
+    private final Map<String, String> settings;
+    private final Threads threads;
+    private boolean hasJoined;
+
+    RunningServer(ServerErr stderr, Awa awa, SystemdNotifier systemd) {
+        this.systemd = systemd;
+        this.stderr = stderr;
+        this.awa = awa;
+        this.settings = awa.settings().effective().stream().collect(Collectors.toMap(Setting::key, Setting::value));
+        this.threads = new Threads(setting("awa.node.name"), System::nanoTime);
+    }
+
+    /** Runs until a stop is requested or the cluster rejects the node, and returns the exit code. */
+    int runUntil(StopTrigger stop) throws InterruptedException {
+        StderrLog.level(setting("awa.log.level"));
+        Optional<ControlServer> control = Optional.empty();
+        threads.start();
+        MemoryTrimmer trimmer = MemoryTrimmer.begin(threads);
+        try (awa) {
+            if (stop.isRequested()) {
+                return Exit.DONE;
+            }
+            control = control();
+            stopWhenRejected(stop);
+            awaitJoined(stop);
+            if (awa.refusal().isEmpty()) {
+                stderr.say("awa: " + announcement());
+                systemd.ready();
+            }
+            stop.await(MAINTENANCE_INTERVAL, this::maintain);
+            if (awa.refusal().isPresent()) {
+                stderr.say("awa: node " + setting("awa.node.name") + " ends, the cluster refuses it: "
+                        + CommandPlace.addTo(awa.refusal().get(), "another server"));
+                return StartException.Reason.REFUSED.exitCode();
+            }
+            PackageMoves moving = PackageMoves.of(awa);
+            stop.extendTimeout(moving.maxDuration());
+            stderr.say("awa: node " + setting("awa.node.name") + " stops" + moving);
+            return Exit.DONE;
+        } finally {
+            control.ifPresent(ControlServer::close);
+            transferToOwner();
+            trimmer.close();
+            threads.close();
+            stderr.close();
+            stop.done(); // immediately: a thread that still writes to stderr may block forever
+        }
+    }
+
+    private void maintain() {
+        transferToOwner();
+        LocalState state = awa.localState();
+        if (state.isAlive()) {
+            systemd.alive();
+        }
+        if (!hasJoined && state.phase() == LocalState.Phase.RUNNING) {
+            hasJoined = true;
+            state.dataDirectory().ifPresent(RunningServer::deleteStartMarkers);
+        }
+    }
+
+    private static void deleteStartMarkers(Path data) {
+        try {
+            StartMarker.deleteAll(data);
+        } catch (IOException e) {
+            // They have no effect in a directory that belongs to a cluster.
+        }
+    }
+
+    /**
+     * Transfers files of root to the owner of the data directory, so that a server started as root by mistake does not lock out the right
+     * user, however it ends.
+     */
+    private void transferToOwner() {
+        if (!setting("awa.data").equals(MEMORY)) {
+            try {
+                Ownership.transferToOwner(directory());
+            } catch (IOException e) {
+                stderr.say("awa: " + directory() + " holds files of root, which its owner may not read: " + e);
+            }
+        }
+    }
+
+    /** Stops the server when the cluster rejects the node, so that the service manager notices. */
+    private void stopWhenRejected(StopTrigger stop) {
+        awa.addListener(
+                event -> {
+                    if (awa.refusal().isPresent()) {
+                        stop.requestStop();
+                    }
+                },
+                Set.of(EventStream.LOCAL));
+        if (awa.refusal().isPresent()) {
+            stop.requestStop();
+        }
+    }
+
+    private Optional<ControlServer> control() {
+        if (setting("awa.data").equals(MEMORY)) {
+            stderr.say("awa: awa.data=memory, so commands cannot find this server");
+            return Optional.empty();
+        }
+        Path data = directory();
+        try {
+            return Optional.of(ControlServer.open(data, beans(), Map.of("name", setting("awa.node.name"))));
+        } catch (IOException | RuntimeException e) {
+            stderr.say(
+                    "awa: commands cannot reach this server: cannot open the control port in " + data + " (" + e + ")");
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the platform MBean server, which has the beans of AWA, or a private one for commands if {@code awa.jmx.enabled} is false. */
+    private MBeanServer beans() {
+        if (!setting("awa.jmx.enabled").equals("false")) {
+            return ManagementFactory.getPlatformMBeanServer();
+        }
+        MBeanServer own = MBeanServerFactory.newMBeanServer();
+        Beans.open(awa, own, Beans.MAX_NODE_BEANS, work -> threads.restarting("awa-jmx-" + threads.node(), work));
+        return own;
+    }
+
+    private void awaitJoined(StopTrigger stop) throws InterruptedException {
+        Duration usual = setting("awa.first").equals("true") ? BOOTSTRAP_TIMEOUT : JOIN_TIMEOUT;
+        Duration longest = systemd.isEnabled() ? READY_TIMEOUT : usual;
+        long end = System.nanoTime() + longest.toNanos();
+        while (!awa.awaitJoined(JOIN_TIMEOUT.dividedBy(10)) && !stop.isRequested() && System.nanoTime() - end < 0) {
+            // also ends if the node is rejected or stopped
+        }
+    }
+
+    private String announcement() {
+        var status = awa.status();
+        String address = status.nodes().stream()
+                .filter(node -> node.id().equals(awa.id()))
+                .findFirst()
+                .map(node -> address(node.host(), Integer.toString(node.port())))
+                .orElse(address(setting("awa.node.host"), setting("awa.node.port")));
+        return "node " + setting("awa.node.name") + " of cluster " + setting("awa.cluster") + " serves at " + address
+                + ", data in " + dataDescription() + ", process "
+                + ProcessHandle.current().pid();
+    }
+
+    private String dataDescription() {
+        String data = setting("awa.data");
+        return data.equals(MEMORY) ? data : directory().toString();
+    }
+
+    private Path directory() {
+        return Path.of(setting("awa.data")).toAbsolutePath().normalize();
+    }
+
+    private static String address(String host, String port) {
+        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    private String setting(String key) {
+        return settings.getOrDefault(key, "");
+    }
+}

@@ -1,0 +1,132 @@
+package io.arewealive.standalone.command.setup;
+
+import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.security.InitRequest;
+import io.arewealive.core.settings.Sources;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Shell;
+import io.arewealive.standalone.system.Installation;
+import io.arewealive.standalone.system.StartMarker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that {@code awa init} and {@code awa join} share, and the start of the packaged server. */
+final class NewServerOptions {
+
+    @Option(
+            names = "--dir",
+            paramLabel = "D",
+            description = "Directory for the files (default: /etc/awa if AWA is installed as a package, else .).")
+    private @Nullable Path directory;
+
+    @Option(names = "--name", paramLabel = "N", description = "Name of this node (default: the host name).")
+    private @Nullable String name;
+
+    @Option(
+            names = "--host",
+            paramLabel = "H",
+            description = "Address at which other nodes reach this node (default: an address of this machine).")
+    private @Nullable String host;
+
+    @Option(
+            names = "--port",
+            paramLabel = "P",
+            description = "Port at which other nodes reach this node (default: 7800, or the next free one).")
+    private @Nullable String port;
+
+    @Option(names = "--no-start", description = "Do not start the systemd service of the package.")
+    private boolean noStart;
+
+    /** Returns whether the files are those of the server that the package installs. */
+    boolean isPackagedServer(Shell shell) {
+        Sources sources = shell.sources().get();
+        return Installation.of(sources).isPackage()
+                && (directory == null || directory.equals(sources.systemDirectory()));
+    }
+
+    Path directory(Shell shell) {
+        if (!isPackagedServer(shell)) {
+            return resolve(shell, directory == null ? Path.of("") : directory);
+        }
+        Path system = shell.sources().get().systemDirectory();
+        if (!Files.isWritable(system)) {
+            throw new CommandFailed(
+                    Exit.NOT_ALLOWED,
+                    "only root may set up the server of this machine in " + system + "; put sudo before the command");
+        }
+        return system;
+    }
+
+    static Path resolve(Shell shell, Path path) {
+        Path home = shell.sources().get().workingDirectory();
+        Path whole = home.resolve(path).normalize();
+        return whole.startsWith(home) ? home.relativize(whole) : whole;
+    }
+
+    InitRequest request(
+            Shell shell, Optional<Path> from, boolean renew, Optional<String> cluster, Optional<String> join) {
+        return new InitRequest(
+                directory(shell),
+                from,
+                renew,
+                cluster,
+                Optional.ofNullable(name),
+                Optional.ofNullable(host),
+                Optional.ofNullable(port),
+                join);
+    }
+
+    /** Returns the further lines of the new settings. */
+    List<String> settings(Shell shell) {
+        return isPackagedServer(shell) ? Installation.serverSettings() : List.of();
+    }
+
+    /**
+     * Starts the packaged server and returns true, or else prints the command that starts the server.
+     *
+     * @param marker what applies to the first start only
+     */
+    boolean start(Shell shell, Optional<StartMarker> marker) throws InterruptedException {
+        if (!isPackagedServer(shell)) {
+            Path files = directory(shell);
+            String config = files.toString().isEmpty() ? "" : " --config " + files.resolve("node.properties");
+            shell.print("next, start this server: awa server" + config
+                    + marker.map(once -> " " + once.option()).orElse(""));
+            return false;
+        }
+        mark(marker);
+        if (noStart || !Installation.hasSystemd() || !Ownership.isRoot()) {
+            shell.print("next, start this server: " + Installation.startCommand(Installation.DATA));
+            return false;
+        }
+        if (!Installation.startService()) {
+            throw new CommandFailed(
+                    Exit.FAILED,
+                    "the files are complete, but the service awa did not start; see why with: journalctl -u awa -n 20"
+                            + "\n(if this host replaces an offline node of the same name, use the option --replace of awa join)");
+        }
+        shell.print("started the service awa, which also starts after each boot");
+        return true;
+    }
+
+    /** Also deletes the markers of an earlier command whose server has never joined. */
+    private static void mark(Optional<StartMarker> marker) {
+        try {
+            StartMarker.deleteAll(Installation.DATA);
+            if (marker.isPresent()) {
+                marker.get().create(Installation.DATA);
+            }
+        } catch (IOException e) {
+            throw new CommandFailed(
+                    Exit.FAILED,
+                    "cannot write into " + Installation.DATA + " (" + e
+                            + "); run this command as root, or reinstall the package");
+        }
+    }
+}
