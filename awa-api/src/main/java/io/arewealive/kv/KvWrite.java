@@ -190,7 +190,7 @@ public sealed interface KvWrite {
                             "two writes of a transaction concern " + subject(write) + "; only one may");
                 }
             }
-            if (!subjects.contains("a new lease")
+            if (writes.stream().noneMatch(Grant.class::isInstance)
                     && writes.stream().anyMatch(write -> write instanceof Put put && put.lease() == NEW_LEASE)) {
                 throw new IllegalArgumentException("a value is bound to a new lease, but the transaction grants none");
             }

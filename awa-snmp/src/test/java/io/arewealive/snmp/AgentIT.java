@@ -127,6 +127,14 @@ class AgentIT {
     }
 
     @Test
+    void showsProblemsWithTheirCodes() throws Exception {
+        try (var agent = open()) {
+            assertEquals("node-suspect", value(v3("snmpget", ROOT + ".1.12.1.2.1")));
+            assertEquals("web-2", value(v3("snmpget", "AWA-MIB::awaProblemSubject.1")));
+        }
+    }
+
+    @Test
     @Tag("R14")
     void showsNodeAndStateOfPackages() throws Exception {
         try (var agent = open()) {

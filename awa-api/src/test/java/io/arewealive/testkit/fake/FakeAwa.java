@@ -37,6 +37,7 @@ import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
@@ -380,7 +381,11 @@ public final class FakeAwa implements Awa {
                 "loopback",
                 nodes,
                 List.of(new Problem(
-                        Severity.WARNING, "web-2", "silent for 3.1 s", "look whether its process is paused")));
+                        ProblemCode.NODE_SUSPECT,
+                        Severity.WARNING,
+                        "web-2",
+                        "silent for 3.1 s",
+                        "look whether its process is paused")));
         published = view.apply(plain);
     }
 

@@ -163,7 +163,7 @@ class ActionsIT {
         JsonObject waiting = command(
                 a,
                 "{actions:[{do_action:'restart',do_group:'slow',do_level:'services',event_type:'instances',event_ip:'10.9.9.8',event_state:'running'}]}");
-        command(b, "{level:'services',command:{action:'restart',group:'slow'}}");
+        b.monitoring().restart("slow");
 
         awaiting() // a may learn later of the action that b accepted
                 .until(() -> actions(a).size() == 1

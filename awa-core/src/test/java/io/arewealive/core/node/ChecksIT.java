@@ -175,7 +175,7 @@ class ChecksIT {
                     Files.readAllLines(directory.resolve("rare")).size(),
                     "an acknowledgement triggers no repair");
             String one = a.command("{level:'checks',command:{action:'unschedule',group:'rare',type:'b'}}");
-            assertTrue(one.contains("action:'silence', group:'rare', type:'b'"), one);
+            assertTrue(one.contains("monitoring().silenceCheck("), one);
 
             a.command(
                     "{level:'checks',command:{action:'schedule',interval:'1h',checks:{rare:{type:'file_exists',path:'/'}}}}");

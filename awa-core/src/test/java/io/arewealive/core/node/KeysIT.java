@@ -100,6 +100,17 @@ class KeysIT {
     }
 
     @Test
+    void applicationRenewsKeysWithOneCall() throws Exception {
+        Path keys = keys("renewed");
+        byte[] before = Files.readAllBytes(keys.resolve("cluster.p12"));
+        try (var cluster = cluster(keys)) {
+            cluster.startAll(17_985, "a").node("a").renewKeys();
+        }
+
+        assertFalse(java.util.Arrays.equals(before, Files.readAllBytes(keys.resolve("cluster.p12"))));
+    }
+
+    @Test
     void renewsKeysInThreeStagesWithoutOutage() throws IOException {
         Path keys = keys("changing");
         try (var cluster = cluster(keys)) {

@@ -48,7 +48,7 @@ class ScheduledChecksIT {
             schedule(a, "{q:{type:'file_contains',path:'" + file + "',check:'good',action:'none'}}");
             awaiting().until(() -> problem(a, "q").contains("there is no " + file));
             assertTrue(problem(a, "q").contains("no command \"none\""), problem(a, "q"));
-            a.command("{level:'checks',command:{action:'ack',group:'q'}}");
+            a.monitoring().acknowledgeCheck("q");
             awaiting().until(() -> check(a, "q").cause().isPresent());
 
             Files.writeString(file, "bad");
@@ -86,8 +86,8 @@ class ScheduledChecksIT {
 
             schedule(a, "{one:{type:'load',depends:'two'},two:{type:'load'}}");
             String refused = a.command("{level:'checks',command:{action:'unschedule',group:'two'}}");
-            assertTrue(refused.contains("action:'unschedule', group:'one'"), refused);
-            a.command("{level:'checks',command:{action:'unschedule',group:'one'}}");
+            assertTrue(refused.contains("monitoring().unscheduleCheck(\\\"one"), refused);
+            a.monitoring().unscheduleCheck("one");
             a.command("{level:'checks',command:{action:'unschedule',group:'two'}}");
             awaiting().until(() -> a.status().sections().of(Section.CHECKS).isEmpty());
         }
@@ -154,7 +154,7 @@ class ScheduledChecksIT {
             awaiting()
                     .until(() -> a.status().sections().of(Section.CHECKS).stream()
                             .allMatch(check -> check.code() == StateCode.RUNNING));
-            a.command("{level:'checks',command:{action:'silence',group:'quiet',expires:'1h'}}");
+            a.monitoring().silenceCheck("quiet", "all", Duration.ofHours(1));
             awaiting()
                     .until(() -> check(a, "quiet").cause().isPresent()
                             || check(a, "quiet").code() == StateCode.RUNNING);

@@ -80,7 +80,7 @@ class ServiceSwitchIT {
         long demote = awaitFailure("open");
         Files.delete(fault);
 
-        refused(services("switch", "open3"), "action:'cancel', group:'" + demote + "'");
+        refused(services("switch", "open3"), "monitoring().cancelAction(" + demote + ")");
         accepted(action("retry", demote));
 
         awaitMaster("open", "open2");
@@ -131,13 +131,14 @@ class ServiceSwitchIT {
     @Test
     void failedPromoteBlocksOthersUntilItIsCancelled() throws IOException {
         Files.createFile(directory.resolve("half2.fails"));
-        accepted(services("switch", "half2"));
+        List<Long> queued = node.monitoring().switchMaster("half2");
         long promote = awaitFailure("half");
+        assertEquals(queued.get(1), promote);
 
         refused(services("promote", "half3"), "half2 may be the master");
-        accepted(action("cancel", promote));
+        node.monitoring().cancelAction(promote);
         awaiting().until(() -> actions("half").isEmpty());
-        accepted(services("promote", "half3"));
+        node.monitoring().promote("half3");
 
         awaitMaster("half", "half3");
         assertEquals(List.of("demote half1", "promote half3"), done("half"));
@@ -149,7 +150,7 @@ class ServiceSwitchIT {
         long demote = awaitFailure("hand");
         assertEquals(List.of(), done("hand"));
 
-        accepted(action("forget", demote));
+        node.monitoring().forgetAction(demote);
 
         awaitMaster("hand", "hand2");
         assertEquals(List.of("promote hand2"), done("hand"));
@@ -160,7 +161,7 @@ class ServiceSwitchIT {
         assertEquals(List.of(Severity.CRITICAL), severities("twin1, twin2"));
         refused(services("switch", "twin3"), "twin1, twin2");
 
-        accepted(services("demote", "twin1"));
+        node.monitoring().demote("twin1");
 
         awaitMaster("twin", "twin2");
         assertEquals(List.of(), severities("twin1, twin2"));

@@ -93,7 +93,9 @@ class EverySettingIsReadTest {
                                 .WORKERS)) { // these components get their own settings, and read them by the last part
             // of the key
             String last = key.substring(name + 4 + 1);
-            return ActionType.find(last).isPresent() ? code.contains("find(type.word())") : read.contains(last) || code.contains("Limits.find(settings, \"" + last + '"');
+            return ActionType.find(last).isPresent()
+                    ? code.contains("find(type.word())")
+                    : read.contains(last) || code.contains("Limits.find(settings, \"" + last + '"');
         }
         return name < 0
                 ? code.contains('"' + key + '"')

@@ -6,7 +6,7 @@ public enum OfflineReason {
     PROCESS_ENDED("process ended"),
     /** It is a permanent node that left gracefully long ago. */
     DID_NOT_RETURN("left and did not return"),
-    
+
     /** Any other reason; its text is only shown. */
     OTHER(""),
     /** It has been silent for too long. */

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.machine;
 
-import io.arewealive.status.ProblemCode;
 import static io.arewealive.core.simulation.LocalCluster.id;
 import static io.arewealive.core.simulation.LocalCluster.node;
 import static io.arewealive.core.simulation.LocalCluster.witness;
@@ -20,6 +19,7 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeEdit;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Role;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Effort;
@@ -101,7 +101,8 @@ class VoterSelectionTest {
         for (int viewer = 1; viewer <= 2; viewer++) {
             List<Problem> problems = cluster.host(viewer).snapshot().status().problems();
             assertEquals(
-                    List.of(new Problem(ProblemCode.NO_REDUNDANCY,
+                    List.of(new Problem(
+                            ProblemCode.NO_REDUNDANCY,
                             Severity.INFO,
                             "cluster",
                             "the loss of n1 would stop all writes until it is back; the loss of n2 would leave a single"

@@ -11,9 +11,11 @@ import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
+import io.arewealive.show.ColumnValues;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -72,6 +74,15 @@ class StatusCodecTest {
         }
         bytes[at] = 0;
         assertEquals(status(), StatusCodec.decode(Bytes.owning(bytes)), "the offset was correct");
+    }
+
+    @Test
+    void problemOfAnotherVersionHasAnUnknownCode() {
+        Map<String, String> earlier = Map.of("severity", "info", "subject", "a", "message", "b", "remedy", "c");
+        Problem problem = Problem.COLUMNS.read(ColumnValues.of(earlier));
+
+        assertEquals(ProblemCode.UNKNOWN, problem.code());
+        assertEquals(problem, Problem.COLUMNS.with(problem, Map.of("code", "of-a-later-version")));
     }
 
     @Test
@@ -139,6 +150,7 @@ class StatusCodecTest {
                 List.of("db-1"),
                 "loopback",
                 List.of(online, unknown),
-                List.of(new Problem(Severity.WARNING, "db-2", "never heard — ü", "start it")));
+                List.of(new Problem(
+                        ProblemCode.NODE_NEVER_HEARD, Severity.WARNING, "db-2", "never heard — ü", "start it")));
     }
 }

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.status.ProblemCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
@@ -19,6 +18,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,7 +93,8 @@ class LeadershipViewTest {
         write(new KvWrite.Unset("awa/leadership/report"));
 
         assertEquals(
-                List.of(new Problem(ProblemCode.LEADERSHIP_VACANT,
+                List.of(new Problem(
+                        ProblemCode.LEADERSHIP_VACANT,
                         Severity.WARNING,
                         "leadership report",
                         "it has no leader: none of its candidates is online (db-1, db-2)",
@@ -121,7 +122,8 @@ class LeadershipViewTest {
         write(new KvWrite.Set("awa/leadership/x; reboot", KvValue.of("?"), 0));
 
         assertEquals(
-                List.of(new Problem(ProblemCode.RECORD_UNREADABLE,
+                List.of(new Problem(
+                        ProblemCode.RECORD_UNREADABLE,
                         Severity.WARNING,
                         "leadership report",
                         "its leader cannot be determined, and no node takes over: awa/leadership/report: it has"

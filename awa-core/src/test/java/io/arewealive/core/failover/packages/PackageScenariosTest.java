@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.packages;
 
-import io.arewealive.status.RemedyStyle;
 import static io.arewealive.core.failover.packages.SimCluster.NAME;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,6 +17,7 @@ import io.arewealive.kv.KvWrite;
 import io.arewealive.show.Words;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.RemedyStyle;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.List;
@@ -98,7 +98,8 @@ class PackageScenariosTest {
                 PackageProblems.of(
                                 List.of(cluster.shown()),
                                 cluster.records(),
-                                cluster.status(cluster.hosts.get(1)), new Wording(RemedyStyle.COMMANDS, false))
+                                cluster.status(cluster.hosts.get(1)),
+                                new Wording(RemedyStyle.COMMANDS, false))
                         .stream()
                         .map(Problem::remedy)
                         .toList());

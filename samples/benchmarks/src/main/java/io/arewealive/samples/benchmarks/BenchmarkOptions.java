@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param idle how long the resources of idle servers are measured
  * @param busy how long false alarms are counted under CPU contention
  * @param busyServers the number of servers beside the busy threads
- * @param crowd the cluster sizes of the benchmark {@code crowd}
+ * @param large the cluster sizes of the benchmark {@code large}
  * @param tls whether connections between AWA nodes use TLS
  */
 record BenchmarkOptions(
@@ -31,11 +31,11 @@ record BenchmarkOptions(
         Duration idle,
         Duration busy,
         int busyServers,
-        List<Integer> crowd,
+        List<Integer> large,
         boolean tls) {
 
     private static final Set<String> KEYS =
-            Set.of("only", "profile", "rounds", "idle", "busy", "busy-servers", "crowd", "tls");
+            Set.of("only", "profile", "rounds", "idle", "busy", "busy-servers", "large", "tls");
 
     /** Parses the paths of the script and of the peers, followed by options of the form {@code --key=value}. */
     static BenchmarkOptions parse(String... args) {
@@ -45,12 +45,13 @@ record BenchmarkOptions(
         }
         Map<String, String> values = new TreeMap<>();
         for (int i = 2; i < args.length; i++) {
-            String[] pair = args[i].split("=", 2);
+            // The former name of that benchmark is still accepted.
+            String[] pair = args[i].replace("crowd", "large").split("=", 2);
             String key = pair[0].replaceFirst("^--", "");
             if (pair.length != 2 || !pair[0].startsWith("--") || !KEYS.contains(key)) {
                 throw new IllegalArgumentException(
                         "unknown option \"" + args[i] + "\"; available: --only=BENCHMARK,…"
-                                + " --profile=default,fast --rounds=10 --idle=SECONDS --busy=MINUTES --busy-servers=3 --crowd=20,50,100 --tls=on|off");
+                                + " --profile=default,fast --rounds=10 --idle=SECONDS --busy=MINUTES --busy-servers=3 --large=20,50,100 --tls=on|off");
             }
             values.put(key, pair[1]);
         }
@@ -64,7 +65,7 @@ record BenchmarkOptions(
                 Duration.ofSeconds(parseNumber(values, "idle", 60)),
                 Duration.ofMinutes(parseNumber(values, "busy", 10)),
                 parseNumber(values, "busy-servers", 3),
-                parseSizes(values.getOrDefault("crowd", "20,50,100")),
+                parseSizes(values.getOrDefault("large", "20,50,100")),
                 parseSwitch(values.getOrDefault("tls", "on")));
     }
 
@@ -79,7 +80,7 @@ record BenchmarkOptions(
     private static List<Integer> parseSizes(String text) {
         if (!text.matches("([2-9]|[1-9]\\d{1,2})(,([2-9]|[1-9]\\d{1,2}))*")) {
             throw new IllegalArgumentException(
-                    "--crowd=" + text + ": must be numbers from 2 to 999, separated by commas");
+                    "--large=" + text + ": must be numbers from 2 to 999, separated by commas");
         }
         return Stream.of(text.split(",", -1)).map(Integer::valueOf).toList();
     }

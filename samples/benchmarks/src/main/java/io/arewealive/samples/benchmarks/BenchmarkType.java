@@ -41,7 +41,7 @@ enum BenchmarkType {
     /** False alarms and failure detection under CPU contention. */
     BUSY,
     /** Many servers on one machine. */
-    CROWD,
+    LARGE,
     /** Microbenchmarks of the components of a node. */
     JMH,
     /** Reads of JMX attributes. */
@@ -54,7 +54,7 @@ enum BenchmarkType {
     /** Returns the benchmarks that run if the option {@code --only} is missing. */
     static Set<BenchmarkType> defaults() {
         return EnumSet.complementOf(
-                EnumSet.of(DATABASE, LEAD, STALL, SERVICES, CHECKS, BUSY, CROWD, JMH, BEANS, SNMP, HTTP));
+                EnumSet.of(DATABASE, LEAD, STALL, SERVICES, CHECKS, BUSY, LARGE, JMH, BEANS, SNMP, HTTP));
     }
 
     static Set<BenchmarkType> parse(String text) {

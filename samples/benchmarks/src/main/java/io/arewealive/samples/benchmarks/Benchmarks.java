@@ -81,7 +81,7 @@ public final class Benchmarks {
             case SERVICES -> new ServiceMonitoringBenchmark(context)::measure;
             case CHECKS -> new ClusterCheckBenchmark(context)::measure;
             case BUSY -> new CpuContentionBenchmark(context)::measure;
-            case CROWD -> new LargeClusterBenchmark(context)::measure;
+            case LARGE -> new LargeClusterBenchmark(context)::measure;
             case JMH -> new JmhRunner(context)::measure;
             case BEANS -> new MBeanReadBenchmark(context)::measure;
             case SNMP -> new SnmpBenchmark(context)::measure;

@@ -34,7 +34,7 @@ final class LargeClusterBenchmark {
     }
 
     void measure() throws IOException, InterruptedException {
-        for (int size : context.options().crowd()) {
+        for (int size : context.options().large()) {
             String label = size + " servers, ";
             for (String profile : context.profiles()) {
                 Optional<NetworkNamespaces> network = createNetwork(size, label);
