@@ -17,7 +17,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,9 +174,7 @@ class HttpIT {
         awaitResponse(box, "/ready?majority", "503 no quorum");
         assertEquals("200 ready", response(box, "/ready"));
         assertTrue(get(box, "/metrics").body().contains("awa_quorum{cluster=\"awa\",viewer=\"db-1\"} 0\n"));
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> get(box, "/metrics").body().contains("code=\"no-quorum\",severity=\"critical\"} 1\n"));
+        await().until(() -> get(box, "/metrics").body().contains("code=\"no-quorum\",severity=\"critical\"} 1\n"));
         awaitResponse(box, "/master", "503 not held by this node");
 
         box.kill9();
