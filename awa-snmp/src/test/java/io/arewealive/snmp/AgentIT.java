@@ -95,8 +95,8 @@ class AgentIT {
             // 18 scalars; 3 nodes with 13 columns, one of which is empty without maintenance, and some of which are
             // empty for the unknown
             // node; 30 changes, 1 event, 1 leadership without a problem, 1 package, 1 service, 1 instance, 1 action, 1
-            // check, 1 job
-            assertEquals(18 + 3 * 12 - 5 + 30 * 9 + 7 + 6 + 9 + 12 + 9 + 8 + 8 + 8, oids.size());
+            // check, 1 job, 1 problem
+            assertEquals(18 + 3 * 12 - 5 + 30 * 9 + 7 + 6 + 9 + 12 + 9 + 8 + 8 + 8 + 5, oids.size());
         }
     }
 
@@ -129,7 +129,7 @@ class AgentIT {
     @Test
     void showsProblemsWithTheirCodes() throws Exception {
         try (var agent = open()) {
-            assertEquals("node-suspect", value(v3("snmpget", ROOT + ".1.12.1.2.1")));
+            assertEquals("node-offline", value(v3("snmpget", ROOT + ".1.12.1.2.1")));
             assertEquals("web-2", value(v3("snmpget", "AWA-MIB::awaProblemSubject.1")));
         }
     }

@@ -13,6 +13,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Role;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
@@ -156,7 +157,8 @@ final class ExampleNode extends FakeContext {
                 List.of(name),
                 "loopback",
                 nodes,
-                List.of(new Problem(Severity.CRITICAL, "web-2", "offline: process ended", "start it")));
+                List.of(new Problem(
+                        ProblemCode.NODE_OFFLINE, Severity.CRITICAL, "web-2", "offline: process ended", "start it")));
         return Examples.addTo(plain).with(Section.LEADERSHIPS, List.of(Examples.master(name)));
     }
 }

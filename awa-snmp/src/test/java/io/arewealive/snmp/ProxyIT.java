@@ -56,13 +56,15 @@ class ProxyIT {
                 int ofThePackage = 9;
                 int ofTheService = 12;
                 int ofInstanceActionCheckAndJob = 9 + 8 + 8 + 8;
+                int ofTheProblem = 5;
                 assertEquals(
                         scalars
                                 + ofNodesAndOneChange
                                 + ofTheLeadership
                                 + ofThePackage
                                 + ofTheService
-                                + ofInstanceActionCheckAndJob,
+                                + ofInstanceActionCheckAndJob
+                                + ofTheProblem,
                         walked.size(),
                         walked::toString);
             } finally {

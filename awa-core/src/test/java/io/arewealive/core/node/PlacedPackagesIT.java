@@ -83,7 +83,8 @@ class PlacedPackagesIT {
             assertEquals(Map.of("db", "c"), nodes(c), "its own node knows that it runs");
             assertTrue(
                     a.status().problems().stream()
-                            .anyMatch(problem -> problem.remedy().contains("forced PackageChange.move(\"db\", node)")),
+                            .anyMatch(problem ->
+                                    problem.remedy().contains("PackageChange.move(\"db\", node).forced(true)")),
                     () -> a.status().problems().toString());
 
             cluster.cuts.cut(a.id()); // now no node has a quorum

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReasonTextsTest {
 
     @ParameterizedTest
-    @CsvSource({"PROCESS_ENDED, process ended", "DID_NOT_RETURN, left and did not return"})
+    @CsvSource({"PROCESS_ENDED, process ended", "DID_NOT_RETURN, left and did not return", "UNREACHABLE, unreachable"})
     void offlineReasonsKeepTheirTexts(OfflineReason reason, String text) {
         assertEquals(text, reason.text());
         assertEquals(reason, OfflineReason.of(text));
@@ -37,7 +37,7 @@ class ReasonTextsTest {
 
     @Test
     void otherTextsControlNothing() {
-        assertEquals(OfflineReason.OTHER, OfflineReason.of("unreachable"));
+        assertEquals(OfflineReason.OTHER, OfflineReason.of("silent"));
         assertEquals(RefusalCause.OTHER, RefusalCause.of("malformed: keys: x"));
         assertEquals(RequestRefusal.OTHER, RequestRefusal.of("the node is shutting down"));
     }
