@@ -6,6 +6,7 @@ import static org.mockito.Mockito.when;
 
 import io.arewealive.config.Settings;
 import io.arewealive.event.Events;
+import io.arewealive.failover.Packages;
 import io.arewealive.jmx.RemoteServer;
 import io.arewealive.jmx.Server;
 import io.arewealive.kv.KeyValue;
@@ -30,6 +31,7 @@ public final class FakeServers implements Servers {
 
     final NodeTable nodes = Mockito.mock(NodeTable.class);
     public final KeyValue keyValue = Mockito.mock(KeyValue.class);
+    final Packages packages = Mockito.mock(Packages.class);
     final Events events = Mockito.mock(Events.class);
     final Maintenance maintenance = Mockito.mock(Maintenance.class);
     final Settings settings = Mockito.mock(Settings.class);
@@ -115,6 +117,7 @@ public final class FakeServers implements Servers {
         when(server.keyValue()).thenReturn(keyValue);
         when(server.log())
                 .then(call -> log.orElseThrow(() -> new UnsupportedOperationException("this server has no log")));
+        when(server.packages()).thenReturn(packages);
         when(server.events()).thenReturn(events);
         when(server.maintenance()).thenReturn(maintenance);
         when(server.settings()).thenReturn(settings);

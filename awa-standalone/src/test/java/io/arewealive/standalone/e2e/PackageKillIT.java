@@ -204,7 +204,8 @@ class PackageKillIT {
         assertEquals(0, server.awa("maintenance", "off", "package.web").code());
         assertFalse(server.awa("package", "explain", "web").out().contains("in maintenance"));
 
-        assertEquals(0, server.awa("package", "delete", "web").code());
+        Box.Result deleted = server.awa("package", "delete", "web", "--timeout", "60");
+        assertEquals(0, deleted.code(), deleted::toString);
 
         await().atMost(Box.LONGEST).until(() -> markers().isEmpty());
         await().atMost(Box.LONGEST)

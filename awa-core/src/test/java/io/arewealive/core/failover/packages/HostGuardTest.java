@@ -133,6 +133,27 @@ class HostGuardTest {
     }
 
     @Test
+    void statusPromisesNoTakeoverOfAPackageThatIsToStop() {
+        begin(SimCluster.Fence.WATCHDOG, 20);
+        holder.powerOff();
+        cluster.run(5);
+
+        cluster.change(PackageChange.stop(SimCluster.NAME));
+        cluster.run(3);
+
+        assertEquals(
+                List.of("start that node, which confirms the stop"),
+                PackageProblems.of(
+                                List.of(cluster.shown()),
+                                cluster.records(),
+                                cluster.view().status(),
+                                Wording.COMMANDS)
+                        .stream()
+                        .map(Problem::remedy)
+                        .toList());
+    }
+
+    @Test
     void watchdogReleasesAPackageThatCannotBeStopped() {
         begin(SimCluster.Fence.WATCHDOG, 3);
 

@@ -1,6 +1,8 @@
 package io.arewealive.standalone.command.failover;
 
+import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
 import io.arewealive.core.failover.packages.DesiredPackageState;
 import io.arewealive.core.failover.packages.PackageDefinition;
 import io.arewealive.core.failover.packages.PackageRecords;
@@ -69,17 +71,29 @@ final class KnownPackages {
     }
 
     /**
-     * Stops a package and waits until it is stopped.
+     * Stops a package, and deletes it when it is stopped.
      *
      * @throws CommandFailed if it is not stopped in time; it is not deleted in that case
      */
-    static void stop(Server server, String name, Duration timeout) {
+    static Outcome stopAndDelete(Server server, CommandId id, String name, Duration timeout) {
         Outcome outcome =
                 new ServerPackages(server).change(server.packages().newCommandId(), PackageChange.stop(name), timeout);
         if (!outcome.isDone()) {
             throw new CommandFailed(Exit.FAILED, "nothing was deleted: " + outcome.explain());
         }
         long begin = System.nanoTime();
+        while (true) {
+            awaitHalt(server, name, begin, timeout);
+            Outcome deleted = new ServerPackages(server).change(id, PackageChange.delete(name), timeout);
+            // A node that has not learned of the stop yet may claim the halted package, and releases it soon.
+            if (!deleted.isRefused(Refusal.INVALID) || System.nanoTime() - begin > timeout.toNanos()) {
+                return deleted;
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+    }
+
+    private static void awaitHalt(Server server, String name, long begin, Duration timeout) {
         PackageStatus now = existing(server, name);
         while (now.state() != PackageState.HALTED) {
             if (System.nanoTime() - begin > timeout.toNanos()) {

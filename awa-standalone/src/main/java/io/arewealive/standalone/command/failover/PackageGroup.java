@@ -208,11 +208,11 @@ public final class PackageGroup extends Group {
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
             String known = existing(server, name).name();
-            if (!force) {
-                KnownPackages.stop(server, known, timeout);
+            if (force) {
+                return new ServerPackages(server)
+                        .change(id, PackageChange.delete(known).forced(true), timeout);
             }
-            return new ServerPackages(server)
-                    .change(id, PackageChange.delete(known).forced(force), timeout);
+            return KnownPackages.stopAndDelete(server, id, known, timeout);
         }
     }
 

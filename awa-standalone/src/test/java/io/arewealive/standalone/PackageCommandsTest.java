@@ -1,0 +1,41 @@
+package io.arewealive.standalone;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.when;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.failover.PackageChange;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.status.Section;
+import io.arewealive.testkit.Examples;
+import io.arewealive.testkit.Statuses;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PackageCommandsTest {
+    private static final CommandId ID = CommandId.madeAt(0);
+    private static final Outcome DONE = new Outcome.Done(ID, 1, false, 1);
+
+    @Test
+    void deleteWaitsForANodeThatClaimedTheHaltedPackageLate(@TempDir Path home) {
+        PackageStatus halted = Examples.database(PackageState.HALTED, "");
+        var awa = new CommandFixture(home);
+        awa.servers.withStatus(Statuses.cluster(List.of()).with(Section.PACKAGES, List.of(halted)));
+        when(awa.servers.nodes.newCommandId()).thenReturn(ID);
+        when(awa.servers.packages.change(any(), eq(PackageChange.stop(halted.name())), any()))
+                .thenReturn(DONE);
+        when(awa.servers.packages.change(any(), eq(PackageChange.delete(halted.name())), any()))
+                .thenReturn(new Outcome.Refused(ID, Refusal.INVALID, "it is not stopped yet"), DONE);
+
+        CommandFixture.Run run = awa.run("package", "delete", halted.name());
+
+        assertEquals(0, run.code(), run::err);
+    }
+}
