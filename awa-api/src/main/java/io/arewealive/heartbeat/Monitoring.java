@@ -18,7 +18,8 @@ import java.util.List;
  *
  * <p>The methods that operate services, actions and checks return when the cluster has recorded the request, and wait up to 10 s for that.
  * Otherwise they throw an {@link IllegalStateException} with the reason. Those for services return the ids of the actions that they have queued;
- * {@code Section.ACTIONS} of the status lists these until they are done.
+ * {@code Section.ACTIONS} of the status lists these until they are done. They know a service once the status lists it, which is some seconds after its
+ * node has joined.
  */
 public interface Monitoring {
 

@@ -140,6 +140,10 @@ public final class Remedies {
         return read("awa instances status", section("INSTANCES"));
     }
 
+    public static Remedy restart(String service) {
+        return write("awa services restart " + service, "monitoring().restart(" + quoted(service) + ")");
+    }
+
     public static Remedy promote(String service) {
         return write("awa services promote " + service, "monitoring().promote(" + quoted(service) + ")");
     }

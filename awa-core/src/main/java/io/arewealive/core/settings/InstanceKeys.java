@@ -10,11 +10,11 @@ final class InstanceKeys {
     static final KeySpec<String> IP = KeySpec.of(
             INSTANCES + "NAME.ip",
             ValueTypes.host(),
-            "Address of the instance NAME; services with the same host run on it.");
+            "Address of the machine NAME; services with the same host run on it.");
     static final KeySpec<String> PROBE = KeySpec.of(
                     INSTANCES + "NAME.probe",
                     ValueTypes.word("ssh, tcp, command, or another probe of services"),
-                    "Probe that determines whether the instance NAME can be reached.")
+                    "Probe that determines whether the machine NAME can be reached.")
             .documentedDefault("ssh");
     static final KeySpec<Integer> PORT =
             KeySpec.of(INSTANCES + "NAME.port", ValueTypes.port(), "Port for the probe, if it uses one.");
@@ -23,8 +23,8 @@ final class InstanceKeys {
     static final KeySpec<String> STATUS = KeySpec.of(
                     INSTANCES + "NAME.status",
                     ValueTypes.text("a shell command"),
-                    "Command that exits with 0 if the instance is running, whether or not it can be reached; otherwise it is stopped.")
-            .documentedDefault("the instance should always run");
+                    "Command that exits with 0 if the machine is running, whether or not it can be reached; otherwise it is stopped.")
+            .documentedDefault("the machine should always run");
     static final KeySpec<String> START = KeySpec.of(
             INSTANCES + "NAME.start",
             ValueTypes.text("a shell command"),

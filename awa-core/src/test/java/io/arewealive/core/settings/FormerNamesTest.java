@@ -2,6 +2,7 @@ package io.arewealive.core.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
@@ -93,6 +94,16 @@ class FormerNamesTest {
                 ServiceSettings.instances(config).stream()
                         .map(ServiceSettings::name)
                         .toList());
+    }
+
+    @Test
+    void probeRefusesBothNamesOfALimit() {
+        var both = new ServiceSettings("a", Map.of("probe", "disk", "min", "5%", "least", "6%"));
+
+        assertEquals(
+                "least is the former name of min; remove one of them",
+                assertThrows(IllegalArgumentException.class, () -> both.probe(ServiceSettings.probeProviders()))
+                        .getMessage());
     }
 
     /** Otherwise a cluster would report different settings during an upgrade. */

@@ -14,6 +14,7 @@ import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.settings.FormerNames;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
@@ -184,8 +185,10 @@ public record ServiceOperations(OperationContext context) {
         } catch (IllegalArgumentException e) {
             throw new RejectedException(String.valueOf(e.getMessage()));
         }
-        context.require(records -> new Change(new KvWrite.Set(
-                ServiceRecords.DEFINITIONS.key(name), ServiceRecords.DEFINITIONS.write(new TreeMap<>(settings)), 0)));
+        Map<String, String> stored = new TreeMap<>(); // under the names that all versions know
+        settings.forEach((part, text) -> stored.put(FormerNames.formerPart(part), text));
+        context.require(records -> new Change(
+                new KvWrite.Set(ServiceRecords.DEFINITIONS.key(name), ServiceRecords.DEFINITIONS.write(stored), 0)));
     }
 
     /** Deletes a service that is in no node's settings. */

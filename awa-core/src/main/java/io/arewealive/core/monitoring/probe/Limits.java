@@ -11,6 +11,12 @@ final class Limits {
     private Limits() {}
 
     static <T> Optional<T> find(PartSettings settings, String name, Function<String, T> reader) {
-        return settings.find(name, reader).or(() -> settings.find(FormerNames.formerPart(name), reader));
+        String former = FormerNames.formerPart(name);
+        Optional<T> value = settings.find(name, reader);
+        Optional<T> formerValue = settings.find(former, reader);
+        if (value.isPresent() && formerValue.isPresent()) {
+            throw new IllegalArgumentException(former + " is the former name of " + name + "; remove one of them");
+        }
+        return value.or(() -> formerValue);
     }
 }

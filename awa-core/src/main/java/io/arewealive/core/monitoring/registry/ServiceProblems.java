@@ -1,5 +1,6 @@
 package io.arewealive.core.monitoring.registry;
 
+import io.arewealive.check.CheckStatus;
 import io.arewealive.core.monitoring.action.ActionType;
 import io.arewealive.core.monitoring.action.MasterRules;
 import io.arewealive.core.monitoring.service.ServiceInfo;
@@ -53,7 +54,9 @@ public final class ServiceProblems {
                         service.problem(),
                         service.cause(),
                         service.node()
-                                .map(node -> "check " + service.host() + "; " + node + " monitors it")
+                                .map(node -> "repair the cause on " + service.host() + ", where " + node
+                                        + " probes it; if it has commands to stop and start: "
+                                        + wording.name(Remedies.restart(service.name())))
                                 .orElse("start a node whose settings have awa.services." + service.name()))));
         sections.of(Section.INSTANCES).stream()
                 .filter(instance -> instance.code() != StateCode.RUNNING && instance.code() != StateCode.STOPPED)
@@ -76,8 +79,7 @@ public final class ServiceProblems {
                         check.code(),
                         check.problem(),
                         check.cause(),
-                        "repair it on that node; to acknowledge the problem: "
-                                + wording.name(Remedies.acknowledgeCheck(check.name())))));
+                        remedy(check, wording))));
         List<Problem> listed = summarized(problems, wording);
         listed.addAll(severalMasters(sections.of(Section.SERVICES), wording));
         sections.of(Section.ACTIONS).stream()
@@ -85,6 +87,17 @@ public final class ServiceProblems {
                 .limit(MAX_PROBLEMS)
                 .forEach(action -> listed.add(stuckAction(action, wording)));
         return listed;
+    }
+
+    private static String remedy(CheckStatus check, Wording wording) {
+        if (check.code() == StateCode.UNKNOWN) {
+            return "start that node, or see its log; if the check is no longer needed: "
+                    + wording.name(Remedies.unscheduleCheck(check.name()));
+        }
+        return "repair it on that node"
+                + (check.cause().isPresent()
+                        ? ""
+                        : "; to acknowledge the problem: " + wording.name(Remedies.acknowledgeCheck(check.name())));
     }
 
     private static List<Problem> severalMasters(List<ServiceStatus> services, Wording wording) {
