@@ -225,6 +225,10 @@
   <profiles>
     <profile>
       <id>netns</id>
+      <properties>
+        <!-- Or container. -->
+        <test.script>run</test.script>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -239,18 +243,7 @@
                 </goals>
                 <configuration>
                   <skip>${skipTests}</skip>
-                  <executable>${project.basedir}/src/test/run</executable>
-                </configuration>
-              </execution>
-              <execution>
-                <id>container</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipTests}</skip>
-                  <executable>${project.basedir}/src/test/container</executable>
+                  <executable>${project.basedir}/src/test/${test.script}</executable>
                 </configuration>
               </execution>
             </executions>
