@@ -1,4 +1,4 @@
-/** Not API: the rules of jobs and names that real nodes and the in-memory node share. */
+/** Not API: due times, attempts and names of jobs, which the API validates and the core uses. */
 @Internal
 @NullMarked
 package io.arewealive.internal;

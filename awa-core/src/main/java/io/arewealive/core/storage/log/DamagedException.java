@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.log;
 
+import io.arewealive.core.remedy.SharedTexts;
 import io.arewealive.core.remedy.StartRemedies;
 import io.arewealive.core.remedy.Wording;
 import java.io.Serial;
@@ -30,7 +31,8 @@ public final class DamagedException extends RuntimeException {
 
     /** Returns the message for the users of a node. */
     public String describe(Wording wording) {
-        return file + " is damaged" + (offset < 0 ? "" : " at byte " + offset) + ": " + what
+        return file + " is damaged" + (offset < 0 ? "" : " at byte " + offset) + ": "
+                + SharedTexts.in(wording.style(), what)
                 + ". Nothing was changed. If other members are running, move the data directory away and "
                 + wording.name(StartRemedies.replaceDamaged())
                 + ": it receives all data from them under a new id. If this was the only copy, keep it and restore the last backup.";
