@@ -102,6 +102,7 @@ public final class AwaBuilder {
 
     /** Sets the database that decides which of two nodes continues when the other one is lost. It uses the table {@code awa_witness}. */
     public AwaBuilder tieBreaker(DataSource database) {
+        dataSources.put("awa.tie-breaker", Objects.requireNonNull(database, "database"));
         return use(database, TIE_BREAKER, "datasource");
     }
 

@@ -24,7 +24,7 @@ public interface AwaProvider {
         /** Returns the object that the host application provided for this type. */
         <T> Optional<T> resource(Class<T> type);
 
-        /** Returns the database for {@code awa.discovery}, {@code awa.store} or {@code awa.witness}. */
+        /** Returns the database for {@code awa.discovery}, {@code awa.store} or {@code awa.tie-breaker}. */
         default Optional<DataSource> dataSource(String setting) {
             return resource(DataSource.class);
         }

@@ -4,7 +4,6 @@ import io.arewealive.AwaProvider;
 import io.arewealive.core.runtime.StoreWriter;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
-import io.arewealive.core.settings.FormerNames;
 import io.arewealive.core.storage.database.StorePlace;
 import io.arewealive.core.storage.database.TableStore;
 import io.arewealive.core.storage.database.TableStores;
@@ -43,8 +42,7 @@ record Storage(AwaConfig config, AwaProvider.Plan plan, InstantSource wallClock)
                 return TieBreakers.in(Path.of(place.substring("file:".length())).toAbsolutePath());
             }
             return place.equals("datasource")
-                    ? TieBreakers.in(plan.dataSource(FormerNames.former("awa.tie-breaker"))
-                            .orElseThrow())
+                    ? TieBreakers.in(plan.dataSource("awa.tie-breaker").orElseThrow())
                     : TieBreakers.in(
                             place, config.setting("awa.tie-breaker.user"), config.setting("awa.tie-breaker.password"));
         });

@@ -2,6 +2,7 @@ package io.arewealive.core.node;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
@@ -38,6 +39,22 @@ class EmbeddedPairIT {
         try (var connection = database.getConnection();
                 var statement = connection.createStatement()) {
             statement.execute("SHUTDOWN");
+        }
+    }
+
+    @Test
+    void builderTakesADatabaseThatOnlyTheTieBreakerUses() {
+        database.setUrl("jdbc:hsqldb:mem:" + UUID.randomUUID());
+
+        try (Awa awa = Awa.builder()
+                .inMemory()
+                .first()
+                .set("awa.node.port", "0")
+                .tieBreaker(database)
+                .start()) {
+            assertTrue(awa.settings().effective().stream()
+                    .anyMatch(setting -> setting.key().equals("awa.witness")
+                            && setting.value().equals("datasource")));
         }
     }
 

@@ -28,6 +28,7 @@ final class Machines implements AutoCloseable {
 
     private static final String IMPORTS = Stream.of(
                     "io.arewealive",
+                    "io.arewealive.command",
                     "io.arewealive.event",
                     "io.arewealive.failover",
                     "io.arewealive.heartbeat",
