@@ -76,8 +76,13 @@ final class SimChecks {
             ProgramRun run = runs.get(other);
             boolean wasAway = !other.isInContactSince(run.sinceNanos);
             boolean isUnfenced = !cluster.fence.isReal() && !run.isFrozen && run.isStopPrevented;
+            // An operator has declared that the status of such a node is not to be waited for.
+            boolean isOverruled = cluster.view()
+                    .presence(other.id)
+                    .filter(each -> each.state() == Presence.State.OVERRULED)
+                    .isPresent();
             require(
-                    other != host && wasAway && (run.isByHand || isUnfenced),
+                    other != host && (run.isByHand ? wasAway || isOverruled : wasAway && isUnfenced),
                     "runs twice: " + host + " starts beside " + other);
             overlaps.add(new Overlap(cluster.now, other, run));
         }
