@@ -1,5 +1,6 @@
 package io.arewealive.standalone.e2e;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
@@ -24,9 +25,14 @@ class BusyMachineIT {
     @Test
     void keepsLeaderWhileTwoThreadsSpinOnEachCore() {
         try (var service = Service.start(home, 3)) {
+            // Beside other tests, instances that are still loading their classes can miss the first renewals.
+            await().atMost(Box.LONGEST).until(() -> service.acts().runs() >= 3);
+            service.awaitLeader();
+            int elections = service.acts().tokens();
+
             keepBusy(service);
 
-            assertEquals(1, service.acts().tokens(), service.acts()::toString);
+            assertEquals(elections, service.acts().tokens(), service.acts()::toString);
         }
     }
 
