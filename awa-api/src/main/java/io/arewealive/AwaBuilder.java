@@ -23,7 +23,7 @@ import javax.sql.DataSource;
 public final class AwaBuilder {
 
     /** The former name of {@code awa.tie-breaker}, under which applications override the setting or look it up. */
-    private static final String TIE_BREAKER = "awa.witness";
+    private static final String FORMER_TIE_BREAKER = "awa.witness";
 
     private final Map<String, String> settings = new TreeMap<>();
     private final Map<String, String> origins = new TreeMap<>();
@@ -102,13 +102,14 @@ public final class AwaBuilder {
 
     /** Sets the database that decides which of two nodes continues when the other one is lost. It uses the table {@code awa_witness}. */
     public AwaBuilder tieBreaker(DataSource database) {
+        // Applications look the data source up under either name.
         dataSources.put("awa.tie-breaker", Objects.requireNonNull(database, "database"));
-        return use(database, TIE_BREAKER, "datasource");
+        return use(database, FORMER_TIE_BREAKER, "datasource");
     }
 
     /** As {@link #tieBreaker(DataSource)}, with an existing directory that both nodes mount. */
     public AwaBuilder tieBreaker(Path directory) {
-        return set(TIE_BREAKER, "file:" + directory);
+        return set(FORMER_TIE_BREAKER, "file:" + directory);
     }
 
     /** Makes this node a witness, which votes and runs nothing. */

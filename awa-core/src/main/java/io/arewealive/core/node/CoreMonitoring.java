@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Implements the monitoring of the public API. Contains no logic. */
+/** Implements the monitoring of the public API. */
 @SuppressWarnings("deprecation") // it also serves callers of the former names
 record CoreMonitoring(Registries registries, OperationContext operations, Wording wording)
         implements Monitoring, Heartbeat {

@@ -97,7 +97,7 @@ public final class ClusterKeys {
         } catch (IOException e) {
             throw new InitException(
                     Reason.BAD_INPUT,
-                    file + " cannot be read (" + e + "); set the key file of the cluster in" + " awa.security.keystore",
+                    file + " cannot be read (" + e + "); set the key file of the cluster in awa.security.keystore",
                     e);
         }
     }

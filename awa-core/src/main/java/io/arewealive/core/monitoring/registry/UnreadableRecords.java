@@ -18,8 +18,6 @@ import java.util.Map;
  */
 public record UnreadableRecords(Map<String, String> reasons) {
 
-    private static final int MAX_PROBLEMS = 20;
-
     public static UnreadableRecords of(RecordSnapshot records) {
         return records.derived(UnreadableRecords.class, UnreadableRecords::find);
     }
@@ -40,7 +38,7 @@ public record UnreadableRecords(Map<String, String> reasons) {
     /** Returns a problem for each record, up to a limit. */
     public List<Problem> problems(Wording wording) {
         return reasons.entrySet().stream()
-                .limit(MAX_PROBLEMS)
+                .limit(ServiceProblems.MAX_PROBLEMS)
                 .map(each -> new Problem(
                         ProblemCode.RECORD_UNREADABLE,
                         Severity.WARNING,

@@ -59,7 +59,7 @@ public final class CapacityCheck {
                         "its heap holds a key-value store of " + (facts.maxStoreBytes() >> 20)
                                 + "MiB, and awa.kv.max-bytes is " + configured,
                         "give it a larger one (-Xmx" + context.name(StartRemedies.heapNote())
-                                + "), its own status says how large;" + " or lower the setting with "
+                                + "), its own status says how large; or lower the setting with "
                                 + context.name(Remedies.changeSetting(ReplicatedSettings.KV_BYTES))));
     }
 
