@@ -21,6 +21,8 @@
     <awa.module>io.arewealive.samples.benchmarks.peers</awa.module>
     <hazelcast.version>5.7.0</hazelcast.version>
     <curator.version>5.9.0</curator.version>
+    <db-scheduler.version>16.7.1</db-scheduler.version>
+    <quartz.version>2.5.2</quartz.version>
     <metrics.version>4.1.12.1</metrics.version>
     <snappy.version>1.1.10.5</snappy.version>
   </properties>
@@ -40,6 +42,37 @@
       <artifactId>curator-recipes</artifactId>
       <version>${curator.version}</version>
     </dependency>
+    <dependency>
+      <groupId>com.github.kagkarlsson</groupId>
+      <artifactId>db-scheduler</artifactId>
+      <version>${db-scheduler.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.quartz-scheduler</groupId>
+      <artifactId>quartz</artifactId>
+      <version>${quartz.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-provider-jdbc-template</artifactId>
+      <version>${shedlock.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <!-- Curator determines the version. -->
+          <groupId>org.checkerframework</groupId>
+          <artifactId>checker-qual</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The ZooKeeper server, which is a dependency of Curator, does not start without these two. -->
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
@@ -57,6 +90,21 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <!-- AWA and its peers are measured by the same code. -->
+              <compileSourceRoots>
+                <root>${project.basedir}/src/main/java</root>
+                <root>${project.basedir}/../src/main/java/io/arewealive/samples/benchmarks/workload</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>

@@ -30,12 +30,17 @@ record BenchmarkContext(BenchmarkOptions options, Path directory, BenchmarkKeys 
 
     /** Measures a peer, which is a comparable product. A failure is reported, and the benchmark continues. */
     void measurePeer(String name, Task task) throws InterruptedException {
+        attempt("the peer " + name, task);
+    }
+
+    /** Runs a step whose failure is reported, and does not prevent the following steps. */
+    void attempt(String subject, Task task) throws InterruptedException {
         try {
             task.run();
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            report.addFailure("the peer " + name, e);
+            report.addFailure(subject, e);
         }
     }
 

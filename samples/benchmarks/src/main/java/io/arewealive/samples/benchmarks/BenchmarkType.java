@@ -30,6 +30,12 @@ enum BenchmarkType {
     KV,
     /** Writes with a database in the quorum. */
     DATABASE,
+    /** Many jobs that are due at the same time. */
+    JOBS,
+    /** Acquiring and releasing locks. */
+    LOCKS,
+    /** Many leader tasks. */
+    TASKS,
     /** Failover between three services after a crash of the leader. */
     LEAD,
     /** Failover between three services when the leader hangs or is isolated from the network. */
@@ -53,8 +59,7 @@ enum BenchmarkType {
 
     /** Returns the benchmarks that run if the option {@code --only} is missing. */
     static Set<BenchmarkType> defaults() {
-        return EnumSet.complementOf(
-                EnumSet.of(DATABASE, LEAD, STALL, SERVICES, CHECKS, BUSY, LARGE, JMH, BEANS, SNMP, HTTP));
+        return EnumSet.range(START, KV);
     }
 
     static Set<BenchmarkType> parse(String text) {

@@ -75,6 +75,9 @@ public final class Benchmarks {
             case JOIN -> new JoinBenchmark(context)::measure;
             case IDLE -> new IdleFootprintBenchmark(context)::measure;
             case DATABASE -> new DatabaseBenchmark(context)::measure;
+            case JOBS -> new JobBenchmark(context)::measure;
+            case LOCKS -> new LockBenchmark(context)::measure;
+            case TASKS -> new LeaderTaskBenchmark(context)::measure;
             case KV -> new KeyValueBenchmark(context)::measure;
             case LEAD -> new LeaderFailoverBenchmark(context)::measureCrashes;
             case STALL -> new LeaderFailoverBenchmark(context)::measureStalls;

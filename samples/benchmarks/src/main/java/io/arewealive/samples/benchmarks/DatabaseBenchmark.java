@@ -1,6 +1,5 @@
 package io.arewealive.samples.benchmarks;
 
-import io.arewealive.samples.benchmarks.KeyValueBenchmark.CommandProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +76,7 @@ final class DatabaseBenchmark {
     }
 
     private CommandProcess start(String quorum, String name) throws IOException {
-        CommandProcess node = CommandProcess.start(context, "DatabaseNode", name, quorum);
+        CommandProcess node = CommandProcess.start(context, DatabaseNode.class, name, quorum);
         nodes.add(node);
         return node;
     }

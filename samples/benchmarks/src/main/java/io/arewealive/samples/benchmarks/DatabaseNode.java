@@ -1,8 +1,9 @@
 package io.arewealive.samples.benchmarks;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.arewealive.Awa;
 import io.arewealive.kv.KvValue;
+import io.arewealive.samples.benchmarks.workload.CommandLoop;
+import io.arewealive.samples.benchmarks.workload.Postgres;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -25,12 +26,7 @@ public final class DatabaseNode {
 
     /** Joins the cluster and executes commands until stdin is closed. */
     public static void main(String... args) throws IOException, InterruptedException {
-        var pool = new HikariDataSource();
-        pool.setJdbcUrl("jdbc:postgresql://127.0.0.1:" + System.getenv("PGPORT") + "/postgres?sslmode=disable");
-        pool.setUsername(System.getenv("PGUSER"));
-        pool.setPassword(System.getenv("PGPASSWORD"));
-        pool.setMinimumIdle(1);
-        pool.setMaximumPoolSize(65);
+        DataSource pool = Postgres.pool();
         execute(pool, "CREATE TABLE IF NOT EXISTS bench (name VARCHAR(64) PRIMARY KEY, content VARCHAR(64))");
         long begin = System.nanoTime();
         try (Awa awa = Awa.builder()

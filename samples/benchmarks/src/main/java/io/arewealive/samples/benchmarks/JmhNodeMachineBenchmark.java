@@ -1,6 +1,5 @@
 package io.arewealive.samples.benchmarks;
 
-import io.arewealive.status.RemedyStyle;
 import io.arewealive.command.CommandId;
 import io.arewealive.core.consensus.machine.NodeMachine;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
@@ -19,6 +18,7 @@ import io.arewealive.core.consensus.step.Now;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeEdit;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.RemedyStyle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +132,8 @@ public class JmhNodeMachineBenchmark {
                 "jmh",
                 "0",
                 "",
-                "loopback", RemedyStyle.COMMANDS,
+                "loopback",
+                RemedyStyle.COMMANDS,
                 IncarnationHistory.of(1),
                 List.of(),
                 NodeSetup.Arrival.PLAIN,

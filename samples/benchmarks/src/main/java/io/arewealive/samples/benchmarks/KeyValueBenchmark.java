@@ -1,10 +1,6 @@
 package io.arewealive.samples.benchmarks;
 
-import java.io.BufferedReader;
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +12,6 @@ import java.util.List;
 final class KeyValueBenchmark {
 
     private static final int CLIENTS = 64;
-    private static final int KEYS = 1_000;
     private static final int WARM_UP = 300_000;
     private static final int OPERATIONS = 200_000;
     private static final int SINGLE_CLIENT_OPERATIONS = 5_000;
@@ -46,7 +41,7 @@ final class KeyValueBenchmark {
                 int port = LoopbackPorts.free();
                 nodes.add(CommandProcess.start(
                         context,
-                        "KeyValueNode",
+                        KeyValueNode.class,
                         "n" + i,
                         Integer.toString(port),
                         context.createDirectory("kv").toString(),
@@ -110,7 +105,7 @@ final class KeyValueBenchmark {
             for (int i = 0; i < 3; i++) {
                 nodes.add(CommandProcess.start(
                         context,
-                        "RaftNode",
+                        RaftNode.class,
                         Integer.toString(i),
                         ports,
                         context.createDirectory("engine").toString()));
@@ -123,7 +118,7 @@ final class KeyValueBenchmark {
                 }
                 return java.util.Optional.empty();
             }));
-            measurePeerLoad("engine alone", leader, WARM_UP, OPERATIONS);
+            measurePeerLoad("engine alone", leader::runLoad, WARM_UP, OPERATIONS);
         } finally {
             nodes.forEach(CommandProcess::close);
         }
@@ -151,61 +146,14 @@ final class KeyValueBenchmark {
             etcd.startAll();
             measurePeerLoad(
                     EtcdCluster.Timing.DEFAULT.label(),
-                    (operation, clients, count) -> etcd.measureWrites(clients, count, KEYS),
+                    (operation, clients, count) -> etcd.measureWrites(clients, count, CommandProcess.KEYS),
                     10_000,
                     20_000);
         }
     }
 
     /** A cluster member that can run a load test. */
-    interface LoadTarget {
+    private interface LoadTarget {
         LoadResult runLoad(String operation, int clients, int count) throws IOException, InterruptedException;
-    }
-
-    /** A process that runs a {@link CommandLoop}. */
-    record CommandProcess(Process process, BufferedReader in, BufferedWriter out) implements LoadTarget {
-
-        static CommandProcess start(BenchmarkContext context, String mainClass, String... args) throws IOException {
-            List<String> command = new ArrayList<>(List.of("java", "-Xmx256m", "-cp"));
-            command.add(System.getProperty("java.class.path"));
-            command.add("io.arewealive.samples.benchmarks." + mainClass);
-            command.addAll(List.of(args));
-            Path directory = context.createDirectory("node");
-            Process process = ChildProcesses.start(new ProcessBuilder(command)
-                    .directory(directory.toFile())
-                    .redirectError(directory.resolve("stderr").toFile()));
-            var node = new CommandProcess(
-                    process, process.inputReader(StandardCharsets.UTF_8), process.outputWriter(StandardCharsets.UTF_8));
-            node.await("READY");
-            return node;
-        }
-
-        private String await(String prefix) throws IOException {
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                if (line.startsWith(prefix)) {
-                    return line.substring(prefix.length()).strip();
-                }
-            }
-            throw new IOException("a process of the benchmark has exited; its directory contains its stderr");
-        }
-
-        String execute(String command) throws IOException {
-            out.write(command + "\n");
-            out.flush();
-            return await("DONE");
-        }
-
-        @Override
-        public LoadResult runLoad(String operation, int clients, int count) throws IOException {
-            return LoadResult.parse(execute(operation + " " + clients + " " + count + " " + KEYS));
-        }
-
-        long pid() {
-            return process.pid();
-        }
-
-        void close() {
-            ChildProcesses.terminate(process, Duration.ofSeconds(10));
-        }
     }
 }

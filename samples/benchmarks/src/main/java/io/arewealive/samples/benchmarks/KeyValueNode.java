@@ -5,6 +5,7 @@ import io.arewealive.AwaBuilder;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.Reading;
+import io.arewealive.samples.benchmarks.workload.CommandLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -19,6 +19,7 @@ import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.core.storage.log.RealDisk;
 import io.arewealive.node.NodeId;
+import io.arewealive.samples.benchmarks.workload.CommandLoop;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -1,8 +1,13 @@
 package io.arewealive.samples.benchmarks;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Three ZooKeeper servers in separate processes, and services that elect a leader with the leader latch of Curator. */
 final class ZooKeeperCluster implements LeaderCandidates.Launcher, AutoCloseable {
@@ -70,6 +75,26 @@ final class ZooKeeperCluster implements LeaderCandidates.Launcher, AutoCloseable
                 "CuratorCandidate",
                 String.join(",", addresses),
                 Integer.toString(2 * timing.tickMillis));
+    }
+
+    /** Waits for a server whose mode is {@code leader} or {@code follower}, and returns its address. */
+    String awaitAddress(String mode) {
+        return Wait.forValue("a ZooKeeper " + mode, Duration.ofMillis(200), () -> {
+            for (int port : ports) {
+                if (describe(port).contains("Mode: " + mode)) {
+                    return Optional.of("127.0.0.1:" + port);
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    private static String describe(int port) throws IOException {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(5_000);
+            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        }
     }
 
     @Override

@@ -49,7 +49,8 @@ public final class HazelcastPeer {
     }
 
     private static void printView(Collection<Member> members) {
-        PeerProtocol.printView(members.stream().map(member -> member.getAttribute(NAME)).toList());
+        PeerProtocol.printView(
+                members.stream().map(member -> member.getAttribute(NAME)).toList());
     }
 
     private static final class ViewPrinter implements MembershipListener {

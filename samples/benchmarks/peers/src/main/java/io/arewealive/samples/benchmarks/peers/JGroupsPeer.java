@@ -57,7 +57,8 @@ public final class JGroupsPeer {
 
         @Override
         public void viewAccepted(View view) {
-            PeerProtocol.printView(view.getMembers().stream().map(Address::toString).toList());
+            PeerProtocol.printView(
+                    view.getMembers().stream().map(Address::toString).toList());
         }
     }
 }
