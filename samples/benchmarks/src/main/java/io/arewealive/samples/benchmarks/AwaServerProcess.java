@@ -245,10 +245,6 @@ final class AwaServerProcess implements AutoCloseable {
         return millis;
     }
 
-    double residentMebibytes() throws IOException {
-        return BenchmarkEnvironment.residentMebibytes(requireProcess().pid());
-    }
-
     double cpuSeconds() {
         return BenchmarkEnvironment.cpuSeconds(pid());
     }

@@ -69,6 +69,11 @@ record BenchmarkOptions(
                 parseSwitch(values.getOrDefault("tls", "on")));
     }
 
+    /** Resolves a path against the root of the source tree in which the peers were built. */
+    Path sourceFile(String path) {
+        return peers.resolve("../../../../..").resolve(path).normalize();
+    }
+
     private static boolean parseSwitch(String value) {
         return switch (value) {
             case "on" -> true;

@@ -36,6 +36,8 @@ enum BenchmarkType {
     LOCKS,
     /** Many leader tasks. */
     TASKS,
+    /** The start of a Spring Boot application. */
+    SPRING,
     /** Failover between three services after a crash of the leader. */
     LEAD,
     /** Failover between three services when the leader hangs or is isolated from the network. */

@@ -78,6 +78,7 @@ public final class Benchmarks {
             case JOBS -> new JobBenchmark(context)::measure;
             case LOCKS -> new LockBenchmark(context)::measure;
             case TASKS -> new LeaderTaskBenchmark(context)::measure;
+            case SPRING -> new SpringStartBenchmark(context)::measure;
             case KV -> new KeyValueBenchmark(context)::measure;
             case LEAD -> new LeaderFailoverBenchmark(context)::measureCrashes;
             case STALL -> new LeaderFailoverBenchmark(context)::measureStalls;

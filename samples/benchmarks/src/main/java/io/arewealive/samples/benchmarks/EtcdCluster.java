@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -191,8 +192,12 @@ final class EtcdCluster implements AutoCloseable {
         long revision = Long.parseLong(
                 field(post(leader, "/v3/kv/put", "{\"key\":\"" + last + "\",\"value\":\"" + last + "\"}"), "revision"));
         MemberAddress address = address("more-" + round);
-        String added = post(
-                leader, "/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + address.peerPort() + "\"]}");
+        String request = "{\"peerURLs\":[\"http://127.0.0.1:" + address.peerPort() + "\"]}";
+        // etcd refuses new members until the others have been connected for some seconds.
+        String added = Wait.forValue(
+                "the admission of a member",
+                Duration.ofMillis(200),
+                () -> Optional.of(post(leader, "/v3/cluster/member/add", request)));
         String all = members.stream()
                         .map(member -> member.name() + "=" + member.peerUrl())
                         .collect(Collectors.joining(","))

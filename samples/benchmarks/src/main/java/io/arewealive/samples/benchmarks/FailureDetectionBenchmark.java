@@ -52,7 +52,7 @@ final class FailureDetectionBenchmark {
                 "etcd tuned", () -> measureEtcd(EtcdCluster.Timing.TUNED, "STOP", MeasurementNames.HANG_NEW_LEADER));
     }
 
-    /** Also measures how long each victim takes to restart. */
+    /** Also measures how long each victim takes to restart, unless the benchmark {@code start} reports that. */
     void measureCrashes(AwaCluster cluster, String profile, String namePrefix)
             throws IOException, InterruptedException {
         List<Double> detectionTimes = new ArrayList<>();
@@ -69,7 +69,9 @@ final class FailureDetectionBenchmark {
         }
         context.report().addResult(namePrefix + MeasurementNames.CRASH_DETECTED, "ms", profile, detectionTimes);
         context.report().addResult(namePrefix + MeasurementNames.CRASH_NEW_LEADER, "ms", profile, failoverTimes);
-        context.report().addResult(namePrefix + MeasurementNames.RESTART, "ms", profile, restartTimes);
+        if (!namePrefix.isEmpty() || !context.options().benchmarks().contains(BenchmarkType.START)) {
+            context.report().addResult(namePrefix + MeasurementNames.RESTART, "ms", profile, restartTimes);
+        }
     }
 
     void measureHangs(AwaCluster cluster, String profile, String namePrefix) throws IOException, InterruptedException {

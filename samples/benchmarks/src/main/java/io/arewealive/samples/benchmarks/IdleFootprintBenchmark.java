@@ -2,15 +2,18 @@ package io.arewealive.samples.benchmarks;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** Measures memory and CPU time of servers without clients and writes. They retain the default number of table changes. */
+/**
+ * Measures memory and CPU time without clients and writes: of servers that retain the default number of table changes, of embedded nodes, and
+ * of Hazelcast members. The clusters have three members each, and run at the same time.
+ */
 final class IdleFootprintBenchmark {
 
     private static final int RETAINED_CHANGES = 10_000;
-    /** The performance target for memory assumes this heap size. */
     private static final String HEAP = "-Xmx64m";
-
     private static final int SETTLE_MILLIS = 60_000;
 
     private final BenchmarkContext context;
@@ -21,40 +24,65 @@ final class IdleFootprintBenchmark {
 
     void measure() throws IOException, InterruptedException {
         for (String profile : context.profiles()) {
-            measure(profile, true);
-            measure(profile, false);
+            try (var hazelcast = new JavaPeerCluster(context, JavaPeerCluster.HAZELCAST, 3);
+                    var embedded = new ServiceCluster(context);
+                    var withMaster = AwaCluster.onLoopback(context, profile, 3);
+                    var withoutMaster = AwaCluster.onLoopback(context, profile, 3)) {
+                List<Long> members = new ArrayList<>();
+                if (profile.equals(context.profiles().get(0))) {
+                    context.measurePeer("Hazelcast", () -> {
+                        hazelcast.startAll();
+                        hazelcast.members().forEach(member -> members.add(member.pid()));
+                    });
+                }
+                embedded.startListed(profile);
+                measure(
+                        profile,
+                        start(withMaster, profile, true),
+                        start(withoutMaster, profile, false),
+                        embedded.pids(),
+                        members);
+            }
         }
     }
 
-    /** @param hasMaster whether a lease is renewed. Embedded nodes have no master by default */
-    private void measure(String profile, boolean hasMaster) throws IOException, InterruptedException {
-        try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
-            cluster.servers()
-                    .forEach(server -> server.setEnvironment("AWA_JAVA_OPTS", HEAP + " -Dawa.master=" + hasMaster));
-            DataSeeder.writeChanges(
-                    context, cluster.first(), profile, RETAINED_CHANGES, RETAINED_CHANGES + RETAINED_CHANGES / 2);
-            cluster.start();
-            cluster.servers().forEach(AwaServerProcess::disconnect);
-            Thread.sleep(SETTLE_MILLIS);
-            measure(cluster.servers(), profile, hasMaster);
-        }
-    }
-
-    private void measure(List<AwaServerProcess> servers, String profile, boolean hasMaster)
+    /** Starts servers and returns their process ids. A master renews a lease; embedded nodes have none by default. */
+    private List<Long> start(AwaCluster cluster, String profile, boolean hasMaster)
             throws IOException, InterruptedException {
-        List<Double> before = servers.stream().map(AwaServerProcess::cpuSeconds).toList();
-        long millis = context.options().idle().toMillis();
-        Thread.sleep(millis);
-        List<Double> cpu = new ArrayList<>();
-        List<Double> memory = new ArrayList<>();
-        for (int i = 0; i < servers.size(); i++) {
-            cpu.add((servers.get(i).cpuSeconds() - before.get(i)) * 60_000 / millis);
-            memory.add(servers.get(i).residentMebibytes());
+        cluster.servers()
+                .forEach(server -> server.setEnvironment("AWA_JAVA_OPTS", HEAP + " -Dawa.master=" + hasMaster));
+        DataSeeder.writeChanges(
+                context, cluster.first(), profile, RETAINED_CHANGES, RETAINED_CHANGES + RETAINED_CHANGES / 2);
+        cluster.start();
+        cluster.servers().forEach(AwaServerProcess::disconnect);
+        return cluster.servers().stream().map(AwaServerProcess::pid).toList();
+    }
+
+    private void measure(
+            String profile, List<Long> withMaster, List<Long> withoutMaster, List<Long> embedded, List<Long> hazelcast)
+            throws IOException, InterruptedException {
+        Thread.sleep(SETTLE_MILLIS);
+        Map<String, CpuUsage> usage = new LinkedHashMap<>();
+        usage.put(MeasurementNames.IDLE_CPU, new CpuUsage(withMaster));
+        usage.put(MeasurementNames.IDLE_CPU_WITHOUT_MASTER, new CpuUsage(withoutMaster));
+        usage.put(MeasurementNames.IDLE_CPU_EMBEDDED, new CpuUsage(embedded));
+        var peerUsage = new CpuUsage(hazelcast);
+        Thread.sleep(context.options().idle().toMillis());
+        BenchmarkReport report = context.report();
+        usage.forEach((name, cpu) -> report.addResult(name, "s", profile, cpu.secondsPerMinute()));
+        report.addResult(MeasurementNames.IDLE_MEMORY, "MiB", profile, memory(withMaster));
+        if (!hazelcast.isEmpty()) {
+            List<Double> cpu = peerUsage.secondsPerMinute();
+            usage.keySet().forEach(name -> report.addPeerResult(name, "s", "Hazelcast", cpu));
+            report.addPeerResult(MeasurementNames.IDLE_MEMORY, "MiB", "Hazelcast", memory(hazelcast));
         }
-        if (hasMaster) {
-            context.report().addResult(MeasurementNames.IDLE_MEMORY, "MiB", profile, memory);
+    }
+
+    private static List<Double> memory(List<Long> pids) throws IOException {
+        List<Double> mebibytes = new ArrayList<>();
+        for (long pid : pids) {
+            mebibytes.add(BenchmarkEnvironment.residentMebibytes(pid));
         }
-        String name = hasMaster ? MeasurementNames.IDLE_CPU : MeasurementNames.IDLE_CPU_WITHOUT_MASTER;
-        context.report().addResult(name, "s", profile, cpu);
+        return mebibytes;
     }
 }

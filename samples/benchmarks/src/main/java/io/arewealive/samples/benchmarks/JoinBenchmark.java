@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * Measures the time from the start of a server with an empty data directory until it has all data of its cluster: 100,000 retained table
- * changes, or 100,000 keys.
+ * changes, 100,000 keys, or none.
  */
 final class JoinBenchmark {
 
@@ -24,6 +24,7 @@ final class JoinBenchmark {
 
     void measure() throws IOException, InterruptedException {
         for (String profile : context.profiles()) {
+            double emptyMillis = measureEmpty(profile);
             try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
                 DataSeeder.writeChanges(context, cluster.first(), profile, ENTRIES);
                 cluster.start();
@@ -32,6 +33,7 @@ final class JoinBenchmark {
                         profile,
                         MeasurementNames.JOIN_CHANGES,
                         MeasurementNames.JOIN_CHANGES_WITHOUT_JVM,
+                        emptyMillis,
                         JoinBenchmark::hasChanges);
             }
             try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
@@ -42,6 +44,7 @@ final class JoinBenchmark {
                         profile,
                         MeasurementNames.JOIN_KEYS,
                         MeasurementNames.JOIN_KEYS_WITHOUT_JVM,
+                        emptyMillis,
                         JoinBenchmark::hasKeys);
             }
         }
@@ -56,29 +59,56 @@ final class JoinBenchmark {
         return server.remote().keyValue().stats().keys() >= ENTRIES; // AWA stores some of its own
     }
 
+    /** Returns the median time of joining a cluster without data. */
+    private double measureEmpty(String profile) throws IOException, InterruptedException {
+        try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
+            cluster.start("--first");
+            List<Double> times = joinTimes(cluster, profile, server -> true);
+            context.report().addResult(MeasurementNames.JOIN_EMPTY, "ms", profile, times);
+            return BenchmarkResult.median(times);
+        }
+    }
+
     private void measure(
-            AwaCluster cluster, String profile, String name, String nameWithoutJvm, Predicate<AwaServerProcess> hasAll)
+            AwaCluster cluster,
+            String profile,
+            String name,
+            String nameWithoutJvm,
+            double emptyMillis,
+            Predicate<AwaServerProcess> hasAll)
+            throws IOException, InterruptedException {
+        List<Double> times = joinTimes(cluster, profile, hasAll);
+        context.report().addResult(name, "ms", profile, times);
+        context.report()
+                .addResult(
+                        nameWithoutJvm,
+                        "ms",
+                        profile,
+                        subtract(times, cluster.first().measureJvmStart()));
+        context.report().addResult(name + MeasurementNames.BEYOND_EMPTY, "ms", profile, subtract(times, emptyMillis));
+    }
+
+    private static List<Double> subtract(List<Double> times, double millis) {
+        return times.stream().map(time -> time - millis).toList();
+    }
+
+    private List<Double> joinTimes(AwaCluster cluster, String profile, Predicate<AwaServerProcess> hasAll)
             throws IOException, InterruptedException {
         List<Double> joinTimes = new ArrayList<>();
-        List<Double> timesWithoutJvm = new ArrayList<>();
         for (int i = 0; i < context.rounds(); i++) {
-            double jvm = cluster.first().measureJvmStart();
             String serverName = "more-" + i;
             try (var joining =
                     AwaServerProcess.onLoopback(context, context.createDirectory("awa"), serverName, profile)) {
                 long begin = System.nanoTime();
                 joining.start("--join", cluster.first().address());
-                double millis = Wait.millis(begin, awaitCurrent(joining, cluster.first(), hasAll));
-                joinTimes.add(millis);
-                timesWithoutJvm.add(millis - jvm);
+                joinTimes.add(Wait.millis(begin, awaitCurrent(joining, cluster.first(), hasAll)));
                 joining.stop();
             }
             var nodes = cluster.first().remote().nodes();
             nodes.delete(nodes.find(serverName).orElseThrow().id(), true);
             cluster.awaitHealthy();
         }
-        context.report().addResult(name, "ms", profile, joinTimes);
-        context.report().addResult(nameWithoutJvm, "ms", profile, timesWithoutJvm);
+        return joinTimes;
     }
 
     private static long awaitCurrent(
@@ -101,22 +131,36 @@ final class JoinBenchmark {
     }
 
     private void measureEtcd() throws IOException, InterruptedException {
-        List<Double> joinTimes = new ArrayList<>();
+        List<Double> empty = etcdJoinTimes(0);
+        List<Double> full = etcdJoinTimes(ENTRIES);
+        reportEtcd(empty, MeasurementNames.JOIN_EMPTY);
+        reportEtcd(
+                full,
+                MeasurementNames.JOIN_CHANGES,
+                MeasurementNames.JOIN_CHANGES_WITHOUT_JVM,
+                MeasurementNames.JOIN_KEYS,
+                MeasurementNames.JOIN_KEYS_WITHOUT_JVM);
+        reportEtcd(
+                subtract(full, BenchmarkResult.median(empty)),
+                MeasurementNames.JOIN_CHANGES + MeasurementNames.BEYOND_EMPTY,
+                MeasurementNames.JOIN_KEYS + MeasurementNames.BEYOND_EMPTY);
+    }
+
+    private List<Double> etcdJoinTimes(int keys) throws IOException, InterruptedException {
+        List<Double> times = new ArrayList<>();
         try (var etcd = new EtcdCluster(context, EtcdCluster.Timing.DEFAULT)) {
             etcd.startAll();
-            etcd.writeKeys(ENTRIES);
+            etcd.writeKeys(keys);
             for (int i = 0; i < context.rounds(); i++) {
-                joinTimes.add(etcd.measureJoin(i));
+                times.add(etcd.measureJoin(i));
             }
         }
-        context.report()
-                .addPeerResult(MeasurementNames.JOIN_CHANGES, "ms", EtcdCluster.Timing.DEFAULT.label(), joinTimes);
-        context.report()
-                .addPeerResult(
-                        MeasurementNames.JOIN_CHANGES_WITHOUT_JVM, "ms", EtcdCluster.Timing.DEFAULT.label(), joinTimes);
-        context.report().addPeerResult(MeasurementNames.JOIN_KEYS, "ms", EtcdCluster.Timing.DEFAULT.label(), joinTimes);
-        context.report()
-                .addPeerResult(
-                        MeasurementNames.JOIN_KEYS_WITHOUT_JVM, "ms", EtcdCluster.Timing.DEFAULT.label(), joinTimes);
+        return times;
+    }
+
+    private void reportEtcd(List<Double> times, String... names) {
+        for (String name : names) {
+            context.report().addPeerResult(name, "ms", EtcdCluster.Timing.DEFAULT.label(), times);
+        }
     }
 }

@@ -230,14 +230,9 @@ final class LargeClusterBenchmark {
 
     private Resources measureResources(List<Long> pids) throws IOException, InterruptedException {
         Thread.sleep(SETTLE_MILLIS);
-        List<Double> before =
-                pids.stream().map(BenchmarkEnvironment::cpuSeconds).toList();
-        long millis = context.options().idle().toMillis();
-        Thread.sleep(millis);
-        var used = new Resources(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (int i = 0; i < pids.size(); i++) {
-            used.cpu().add((BenchmarkEnvironment.cpuSeconds(pids.get(i)) - before.get(i)) * 60_000 / millis);
-        }
+        var cpu = new CpuUsage(pids);
+        Thread.sleep(context.options().idle().toMillis());
+        var used = new Resources(cpu.secondsPerMinute(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
             used.threads().add(countThreads(process));

@@ -30,6 +30,10 @@ final class LeaderFailoverBenchmark {
         var shortCrash =
                 scenario(MeasurementNames.SERVICE_CRASH_FAILOVER, reducedRounds(), (i, process) -> process.kill());
         measureAwa(crash);
+        measureAwa(scenario(
+                MeasurementNames.CONTAINER_CRASH_FAILOVER,
+                reducedRounds(),
+                (i, process) -> process.killWithDescendants()));
         context.measurePeer("etcd", () -> measureEtcd(EtcdCluster.Timing.DEFAULT, shortCrash));
         context.measurePeer("ZooKeeper", () -> measureZooKeeper(ZooKeeperCluster.Timing.DEFAULT, shortCrash));
         context.measurePeer("Hazelcast", () -> measureHazelcast(JavaPeerCluster.HAZELCAST_LOCK, shortCrash));
@@ -44,8 +48,9 @@ final class LeaderFailoverBenchmark {
         measureTunedPeers(hang);
     }
 
+    /** Returns half the rounds, but up to three in any case, so that the results have a spread. */
     private int reducedRounds() {
-        return Math.max(1, context.rounds() / 2);
+        return Math.max(Math.min(3, context.rounds()), context.rounds() / 2);
     }
 
     private static Scenario scenario(String name, int rounds, Action fault) {
@@ -105,7 +110,7 @@ final class LeaderFailoverBenchmark {
                 command.add(Integer.toString(etcd.members().get(i).clientPort()));
                 return RecordedProcess.start("web-" + (i + 1), context.createDirectory("service"), command);
             };
-            context.report().addPeerResult(scenario.name(), "ms", timing.label(), measure(launcher, scenario));
+            reportPeer(scenario, timing.label(), measure(launcher, scenario));
         }
     }
 
@@ -113,14 +118,22 @@ final class LeaderFailoverBenchmark {
             throws IOException, InterruptedException {
         try (var servers = new ZooKeeperCluster(context, timing)) {
             servers.startAll();
-            context.report().addPeerResult(scenario.name(), "ms", timing.label(), measure(servers, scenario));
+            reportPeer(scenario, timing.label(), measure(servers, scenario));
         }
     }
 
     private void measureHazelcast(JavaPeerCluster.PeerType type, Scenario scenario)
             throws IOException, InterruptedException {
         try (var members = new JavaPeerCluster(context, type, LeaderCandidates.SIZE)) {
-            context.report().addPeerResult(scenario.name(), "ms", type.label(), measure(members::start, scenario));
+            reportPeer(scenario, type.label(), measure(members::start, scenario));
+        }
+    }
+
+    /** The service of a peer is a single process, so killing it and killing all processes of its container are the same fault. */
+    private void reportPeer(Scenario scenario, String peer, List<Double> times) {
+        context.report().addPeerResult(scenario.name(), "ms", peer, times);
+        if (scenario.name().equals(MeasurementNames.SERVICE_CRASH_FAILOVER)) {
+            context.report().addPeerResult(MeasurementNames.CONTAINER_CRASH_FAILOVER, "ms", peer, times);
         }
     }
 
@@ -136,7 +149,9 @@ final class LeaderFailoverBenchmark {
                 scenario.fault().apply(victim, candidates.process(victim));
                 times.add(Wait.millis(begin, candidates.awaitNewLeader(victim, begin)));
                 scenario.repair().apply(victim, candidates.process(victim));
-                candidates.restart(victim);
+                if (round + 1 < scenario.rounds()) {
+                    candidates.restart(victim);
+                }
             }
         }
         return times;

@@ -52,6 +52,13 @@ final class MeasurementNames {
     static final String TASKS_RUNNING = "1,000 leader tasks, until all run";
     static final String TASKS_THREADS = "1,000 leader tasks, threads of each node beyond its running tasks";
     static final String TASKS_CPU = "1,000 leader tasks, CPU seconds a minute of each node";
+    static final String JOIN_EMPTY = "an empty node joins an empty cluster";
+    static final String BEYOND_EMPTY = ", beyond an empty cluster";
+    static final String CONTAINER_CRASH_FAILOVER = "kill -9 of the container that leads, another acts";
+    static final String IDLE_CPU_EMBEDDED = "idle embedded node, CPU seconds a minute";
+    static final String SPRING_START = "start of a Spring Boot application with JPA";
+    static final String SPRING_JOINED = "start of a Spring Boot application with JPA, until its node has joined";
+    static final String FLOOR = "floor";
     static final String CLUSTER_FORMATION = "from the last start until all show all Online";
     static final String CLUSTER_FALSE_ALARMS = "losses that the first server showed during the starts";
     static final String CLUSTER_SPLIT = "partition into halves shown by all";

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** A child process whose output is recorded, each line with the time at which it was read. */
@@ -104,7 +105,7 @@ final class RecordedProcess implements AutoCloseable {
                 .toList();
     }
 
-    private String tail() {
+    private synchronized String tail() {
         return String.join(
                 "\n",
                 lines.subList(Math.max(0, lines.size() - 20), lines.size()).stream()
@@ -118,6 +119,20 @@ final class RecordedProcess implements AutoCloseable {
 
     void kill() {
         process.destroyForcibly();
+    }
+
+    /** Kills the process and all its descendants, as the end of a container does. The descendants are first, so that none can react. */
+    void killWithDescendants() {
+        process.descendants().toList().forEach(ProcessHandle::destroyForcibly);
+        kill();
+    }
+
+    /** Closes stdin, and waits for a successful exit. */
+    void finish() throws IOException, InterruptedException {
+        process.getOutputStream().close();
+        if (!process.waitFor(Wait.TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+            throw new IllegalStateException(name + " did not end successfully. Last lines:\n" + tail());
+        }
     }
 
     void signal(String signal) throws IOException, InterruptedException {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Measures the time from the start of a process until it serves requests, for AWA and for Hazelcast. */
+/** Measures the time from the start of a process until it serves requests, for AWA, Hazelcast and the {@link StartupFloor}. */
 final class StartupBenchmark {
 
     private final BenchmarkContext context;
@@ -31,8 +31,31 @@ final class StartupBenchmark {
                 }
             }
             context.report().addResult(MeasurementNames.START, "ms", profile, times);
+            measureRestarts(profile);
         }
+        context.measurePeer(MeasurementNames.FLOOR, () -> new StartupFloor(context).measure());
         context.measurePeer("Hazelcast", this::measureHazelcast);
+    }
+
+    /** Kills the Raft leader and a follower in turn. */
+    private void measureRestarts(String profile) throws IOException, InterruptedException {
+        List<Double> times = new ArrayList<>();
+        try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
+            cluster.start("--first");
+            for (int i = 0; i < context.rounds() * 2; i++) {
+                AwaServerProcess victim = i % 2 == 0
+                        ? cluster.leader()
+                        : cluster.serversExcept(cluster.leader()).get(0);
+                victim.kill();
+                victim.awaitExit();
+                CpuMonitor.awaitIdle();
+                long begin = System.nanoTime();
+                victim.start();
+                times.add(Wait.millis(begin, AwaCluster.awaitOnline(victim)));
+                cluster.awaitHealthy();
+            }
+        }
+        context.report().addResult(MeasurementNames.RESTART, "ms", profile, times);
     }
 
     private void measureHazelcast() throws IOException, InterruptedException {
