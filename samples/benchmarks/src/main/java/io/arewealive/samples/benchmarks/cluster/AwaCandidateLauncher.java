@@ -1,0 +1,61 @@
+package io.arewealive.samples.benchmarks.cluster;
+
+import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.LoopbackPorts;
+import io.arewealive.samples.benchmarks.harness.NetworkNamespaces;
+import io.arewealive.samples.benchmarks.harness.RecordedProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Starts three services with an embedded node each, on loopback or in separate network namespaces. */
+public final class AwaCandidateLauncher implements LeaderCandidates.Launcher {
+
+    private record Candidate(List<String> commandPrefix, String host, int port, Path directory) {}
+
+    private final BenchmarkContext context;
+    private final String profile;
+    private final List<Candidate> candidates = new ArrayList<>();
+
+    private AwaCandidateLauncher(BenchmarkContext context, String profile) {
+        this.context = context;
+        this.profile = profile;
+    }
+
+    public static AwaCandidateLauncher onLoopback(BenchmarkContext context, String profile) throws IOException {
+        var launcher = new AwaCandidateLauncher(context, profile);
+        for (int i = 0; i < LeaderCandidates.SIZE; i++) {
+            launcher.add(List.of(), "127.0.0.1");
+        }
+        return launcher;
+    }
+
+    public static AwaCandidateLauncher inNamespaces(NetworkNamespaces network, BenchmarkContext context, String profile)
+            throws IOException {
+        var launcher = new AwaCandidateLauncher(context, profile);
+        for (int i = 0; i < LeaderCandidates.SIZE; i++) {
+            launcher.add(network.commandPrefix(i), NetworkNamespaces.address(i));
+        }
+        return launcher;
+    }
+
+    private void add(List<String> commandPrefix, String host) throws IOException {
+        candidates.add(new Candidate(commandPrefix, host, LoopbackPorts.free(), context.createDirectory("service")));
+    }
+
+    @Override
+    public RecordedProcess start(int i) throws IOException {
+        Candidate candidate = candidates.get(i);
+        List<String> command = new ArrayList<>(candidate.commandPrefix());
+        command.addAll(
+                JavaPeerCluster.javaCommand(System.getProperty("java.class.path"), AwaCandidate.class.getName()));
+        command.addAll(List.of("web-" + (i + 1), candidate.host(), Integer.toString(candidate.port()), profile));
+        command.add(candidate.directory().toString());
+        command.add(context.keys().directory().map(Path::toString).orElse("-"));
+        command.add(String.join(
+                ",",
+                candidates.stream().map(each -> each.host() + ":" + each.port()).toList()));
+        return RecordedProcess.start("web-" + (i + 1), candidate.directory(), command);
+    }
+}

@@ -1,0 +1,98 @@
+package io.arewealive.samples.benchmarks.cluster;
+
+import static io.arewealive.samples.benchmarks.cluster.EtcdClient.base64;
+import static io.arewealive.samples.benchmarks.cluster.EtcdClient.field;
+
+import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.Wait;
+import java.io.IOException;
+import java.time.Duration;
+
+/**
+ * An etcd client that campaigns in an election, as {@code etcdctl elect} does, with the shortest possible lease; see
+ * {@link LeaderCandidates}.
+ *
+ * <p>Argument: the client port of its etcd member. Exits when stdin is closed.
+ */
+public final class EtcdCandidate {
+
+    private static final String ELECTION = "acting";
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CAMPAIGN_TIMEOUT = Duration.ofHours(1);
+    private static final int RENEW_INTERVAL_MILLIS = 300;
+
+    private final EtcdClient client = new EtcdClient();
+    private final int port;
+    private volatile String lease = "";
+
+    private EtcdCandidate(int port) {
+        this.port = port;
+    }
+
+    /** Runs the client until stdin is closed. */
+    public static void main(String... args) throws IOException, InterruptedException {
+        var candidate = new EtcdCandidate(Integer.parseInt(args[0]));
+        start("renewals", candidate::renewLease);
+        start("campaign", candidate::campaign);
+        candidate.awaitAllCandidates();
+        System.out.println("READY");
+        while (System.in.read() >= 0) {
+            // input is ignored
+        }
+        System.exit(0);
+    }
+
+    private static void start(String name, BenchmarkContext.Task task) {
+        new Thread(
+                        () -> {
+                            try {
+                                task.run();
+                            } catch (Exception e) {
+                                e.printStackTrace();
+                                System.exit(1);
+                            }
+                        },
+                        name)
+                .start();
+    }
+
+    private void campaign() throws IOException, InterruptedException {
+        while (true) {
+            lease = field(post("/v3/lease/grant", "{\"TTL\":\"1\"}", REQUEST_TIMEOUT), "ID");
+            post(
+                    "/v3/election/campaign",
+                    "{\"name\":\"" + base64(ELECTION) + "\",\"lease\":\"" + lease + "\",\"value\":\"" + base64("me")
+                            + "\"}",
+                    CAMPAIGN_TIMEOUT);
+            while (!lease.isEmpty()) {
+                LeaderActivity.report();
+            }
+        }
+    }
+
+    private void renewLease() throws IOException, InterruptedException {
+        while (true) {
+            Thread.sleep(RENEW_INTERVAL_MILLIS);
+            String current = lease;
+            if (!current.isEmpty()
+                    && field(post("/v3/lease/keepalive", "{\"ID\":\"" + current + "\"}", REQUEST_TIMEOUT), "TTL")
+                            .isEmpty()) {
+                lease = "";
+            }
+        }
+    }
+
+    /** Waits until three candidates have a key in the election. */
+    private void awaitAllCandidates() {
+        String all = "{\"key\":\"" + base64(ELECTION + "/") + "\",\"range_end\":\"" + base64(ELECTION + "0")
+                + "\",\"count_only\":true}";
+        Wait.until(
+                "three candidates",
+                Duration.ofMillis(20),
+                () -> field(post("/v3/kv/range", all, REQUEST_TIMEOUT), "count").equals("3"));
+    }
+
+    private String post(String path, String body, Duration timeout) throws IOException, InterruptedException {
+        return client.post(port, path, body, timeout);
+    }
+}

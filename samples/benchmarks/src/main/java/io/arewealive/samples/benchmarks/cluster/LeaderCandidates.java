@@ -1,0 +1,92 @@
+package io.arewealive.samples.benchmarks.cluster;
+
+import io.arewealive.samples.benchmarks.harness.RecordedProcess;
+import io.arewealive.samples.benchmarks.harness.Wait;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Three processes that compete for the same leadership. The leader repeatedly prints {@code ACTS} with the time of the monotonic clock,
+ * which all processes of a machine share. Each process prints {@code READY} when all three are candidates.
+ */
+public final class LeaderCandidates implements AutoCloseable {
+
+    public static final int SIZE = 3;
+
+    private static final String ACTS = "ACTS ";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    private final Launcher launcher;
+    private final List<RecordedProcess> processes = new ArrayList<>();
+
+    /** Starts the process of the i-th candidate, for the first time or again. */
+    @FunctionalInterface
+    public interface Launcher {
+        RecordedProcess start(int i) throws IOException;
+    }
+
+    public LeaderCandidates(Launcher launcher) {
+        this.launcher = launcher;
+    }
+
+    public void startAll() throws IOException, InterruptedException {
+        for (int i = 0; i < SIZE; i++) {
+            processes.add(launcher.start(i));
+        }
+        for (RecordedProcess process : processes) {
+            awaitReady(process);
+        }
+    }
+
+    private static void awaitReady(RecordedProcess process) throws InterruptedException {
+        process.await("READY", process.startNanos(), "READY"::equals);
+    }
+
+    /** Returns the index of the process that was the latest to act as the leader. */
+    public int leader() {
+        return Wait.forValue(
+                "a leader",
+                POLL_INTERVAL,
+                () -> processes.stream()
+                        .filter(process -> !process.lastLine(ACTS).isEmpty())
+                        .max(Comparator.comparingLong(process -> timestamp(process.lastLine(ACTS))))
+                        .map(processes::indexOf));
+    }
+
+    public RecordedProcess process(int i) {
+        return processes.get(i);
+    }
+
+    /** Waits until another process has acted as the leader after {@code since}. Returns the time. */
+    public long awaitNewLeader(int victim, long since) {
+        List<RecordedProcess> others = new ArrayList<>(processes);
+        others.remove(victim);
+        return Wait.forValue(
+                "a new leader",
+                POLL_INTERVAL,
+                () -> others.stream()
+                        .flatMap(process -> process.linesSince(ACTS, since).stream())
+                        .map(LeaderCandidates::timestamp)
+                        .filter(nanos -> nanos - since >= 0)
+                        .min(Comparator.naturalOrder()));
+    }
+
+    private static long timestamp(String line) {
+        return Long.parseLong(line.substring(ACTS.length()));
+    }
+
+    /** Kills the i-th process if it is still running, and starts it again. */
+    public void restart(int i) throws IOException, InterruptedException {
+        processes.get(i).close();
+        processes.set(i, launcher.start(i));
+        awaitReady(processes.get(i));
+    }
+
+    @Override
+    public void close() {
+        processes.forEach(RecordedProcess::close);
+    }
+}

@@ -1,0 +1,106 @@
+package io.arewealive.samples.benchmarks.cluster;
+
+import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.LoopbackPorts;
+import io.arewealive.samples.benchmarks.harness.Wait;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Three instances of a service in separate JVMs, which embed AWA or a peer. Their names are their indexes. */
+public final class ServiceCluster implements AutoCloseable {
+
+    private static final int SIZE = 3;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    private final BenchmarkContext context;
+    private final List<CommandProcess> instances = new ArrayList<>();
+
+    public ServiceCluster(BenchmarkContext context) {
+        this.context = context;
+    }
+
+    /** Starts nodes that have a list of addresses and a data directory. */
+    public void startListed(String profile) throws IOException {
+        List<Integer> ports = freePorts();
+        startNodes(
+                "bench",
+                profile,
+                ports,
+                ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
+    }
+
+    /** Starts nodes that find each other through PostgreSQL, and have the default quorum. */
+    public void startWithDatabase(String profile) throws IOException {
+        List<Integer> ports = freePorts();
+        startNodes("bench-" + ports.get(0), profile, ports, "database");
+    }
+
+    public void startPeer(String mainClass) throws IOException {
+        for (int i = 0; i < SIZE; i++) {
+            instances.add(CommandProcess.startPeer(context, mainClass, Integer.toString(i)));
+        }
+    }
+
+    private static List<Integer> freePorts() throws IOException {
+        return List.of(LoopbackPorts.free(), LoopbackPorts.free(), LoopbackPorts.free());
+    }
+
+    private void startNodes(String cluster, String profile, List<Integer> ports, String discovery) throws IOException {
+        String keys = context.keys().directory().map(Path::toString).orElse("-");
+        for (int i = 0; i < SIZE; i++) {
+            instances.add(CommandProcess.start(
+                    context,
+                    ServiceNode.class,
+                    cluster,
+                    Integer.toString(i),
+                    profile,
+                    ports.get(i).toString(),
+                    keys,
+                    discovery));
+        }
+        Wait.until(
+                "three voters",
+                POLL_INTERVAL,
+                () -> executeOnAll("voters").stream().allMatch(Integer.toString(SIZE)::equals));
+    }
+
+    /** Executes a command on all instances at the same time, and returns their results. */
+    public List<String> executeOnAll(String command) throws IOException {
+        for (CommandProcess instance : instances) {
+            instance.send(command);
+        }
+        List<String> results = new ArrayList<>();
+        for (CommandProcess instance : instances) {
+            results.add(instance.awaitResult(command));
+        }
+        return results;
+    }
+
+    /** Returns the current Raft leader. */
+    public CommandProcess leader() {
+        return Wait.forValue(
+                "a Raft leader",
+                POLL_INTERVAL,
+                () -> Optional.of(instances.get(0).execute("leader"))
+                        .filter(name -> !name.equals("-"))
+                        .map(name -> instances.get(Integer.parseInt(name))));
+    }
+
+    public CommandProcess follower() {
+        return instances.get((instances.indexOf(leader()) + 1) % SIZE);
+    }
+
+    public List<Long> pids() {
+        return instances.stream().map(CommandProcess::pid).toList();
+    }
+
+    @Override
+    public void close() {
+        instances.forEach(CommandProcess::close);
+    }
+}

@@ -1,0 +1,116 @@
+package io.arewealive.samples.benchmarks.coordination;
+
+import io.arewealive.samples.benchmarks.cluster.ServiceCluster;
+import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.CpuUsage;
+import io.arewealive.samples.benchmarks.harness.Wait;
+import io.arewealive.samples.benchmarks.report.MeasurementNames;
+import io.arewealive.samples.benchmarks.report.Rounds;
+import io.arewealive.samples.benchmarks.workload.JobRuns;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Measures how late jobs begin that are all due at the same time, and the CPU time of a whole period. Three instances share a PostgreSQL
+ * server. The measurement fails unless each job runs exactly once at each due time, and not early.
+ */
+public final class JobBenchmark {
+
+    private record Load(String prefix, int jobs, Duration period, int warmUpRounds) {}
+
+    private static final Load THOUSAND = new Load(MeasurementNames.JOBS_1_000, 1_000, Duration.ofSeconds(5), 6);
+    private static final Load TEN_THOUSAND = new Load(MeasurementNames.JOBS_10_000, 10_000, Duration.ofSeconds(15), 2);
+
+    /** The CPU time is read this long before a due time, so that reading it delays no job. */
+    private static final Duration MARGIN = Duration.ofMillis(500);
+
+    private final BenchmarkContext context;
+
+    public JobBenchmark(BenchmarkContext context) {
+        this.context = context;
+    }
+
+    public void measure() throws InterruptedException {
+        measureAwa(THOUSAND);
+        measurePeer("db-scheduler tuned", "DbSchedulerPeer");
+        measurePeer("Quartz tuned", "QuartzPeer");
+        measureAwa(TEN_THOUSAND);
+    }
+
+    private void measureAwa(Load load) throws InterruptedException {
+        for (String profile : context.profiles()) {
+            context.attempt(load.prefix() + "profile " + profile, () -> {
+                try (var cluster = new ServiceCluster(context)) {
+                    cluster.startWithDatabase(profile);
+                    measureRounds(cluster, load).report(context.report(), profile);
+                }
+            });
+        }
+    }
+
+    private void measurePeer(String peer, String mainClass) throws InterruptedException {
+        context.measurePeer(peer, () -> {
+            try (var cluster = new ServiceCluster(context)) {
+                cluster.startPeer(mainClass);
+                measureRounds(cluster, THOUSAND).reportPeer(context.report(), peer);
+            }
+        });
+    }
+
+    private Rounds measureRounds(ServiceCluster cluster, Load load) throws IOException, InterruptedException {
+        cluster.executeOnAll("schedule " + load.jobs() + " " + load.period());
+        Instant first =
+                JobRuns.nextDue(Instant.now(), load.period()).plus(load.period().multipliedBy(load.warmUpRounds()));
+        List<Instant> dueTimes = Stream.iterate(first, due -> due.plus(load.period()))
+                .limit(context.rounds())
+                .toList();
+        var rounds = new Rounds();
+        double before = cpuSecondsBefore(first, cluster);
+        for (Instant due : dueTimes) {
+            double after = cpuSecondsBefore(due.plus(load.period()), cluster);
+            rounds.add(load.prefix() + MeasurementNames.JOB_CPU, "s", after - before);
+            before = after;
+        }
+        for (Instant due : dueTimes) {
+            double[] lateness = sortedLateness(awaitRuns(cluster, load, due), load.jobs());
+            rounds.add(load.prefix() + MeasurementNames.JOB_MEDIAN_LATENESS, "ms", lateness[lateness.length / 2]);
+            rounds.add(load.prefix() + MeasurementNames.JOB_MAXIMUM_LATENESS, "ms", lateness[lateness.length - 1]);
+        }
+        return rounds;
+    }
+
+    private static double cpuSecondsBefore(Instant due, ServiceCluster cluster)
+            throws IOException, InterruptedException {
+        Thread.sleep(
+                Math.max(0, Duration.between(Instant.now(), due.minus(MARGIN)).toMillis()));
+        return CpuUsage.secondsWithoutCompilers(cluster.pids());
+    }
+
+    /** Returns the runs of a due time, after waiting up to a further period for missing ones. */
+    private static List<JobRuns.Run> awaitRuns(ServiceCluster cluster, Load load, Instant due) {
+        Instant deadline = Instant.now().plus(load.period());
+        return Wait.forValue("the runs of " + due, MARGIN, () -> {
+            List<JobRuns.Run> runs = JobRuns.parse(String.join(" ", cluster.executeOnAll("runs " + due)));
+            return runs.size() >= load.jobs() || Instant.now().isAfter(deadline) ? Optional.of(runs) : Optional.empty();
+        });
+    }
+
+    /** Checks the runs of one due time, and returns their lateness in ascending order. */
+    static double[] sortedLateness(List<JobRuns.Run> runs, int jobs) {
+        long distinct = runs.stream().map(JobRuns.Run::job).distinct().count();
+        if (distinct != jobs || runs.size() != jobs) {
+            throw new IllegalStateException("at one due time, " + (jobs - distinct) + " of " + jobs
+                    + " jobs did not run, and " + (runs.size() - distinct) + " runs were repetitions");
+        }
+        double[] lateness =
+                runs.stream().mapToDouble(JobRuns.Run::latenessMillis).sorted().toArray();
+        if (lateness[0] < 0) {
+            throw new IllegalStateException("a job ran " + -lateness[0] + " ms before its due time");
+        }
+        return lateness;
+    }
+}

@@ -1,0 +1,98 @@
+package io.arewealive.samples.benchmarks.footprint;
+
+import io.arewealive.samples.benchmarks.cluster.AwaCluster;
+import io.arewealive.samples.benchmarks.cluster.AwaServerProcess;
+import io.arewealive.samples.benchmarks.cluster.DataSeeder;
+import io.arewealive.samples.benchmarks.cluster.JavaPeerCluster;
+import io.arewealive.samples.benchmarks.cluster.ServiceCluster;
+import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.CpuUsage;
+import io.arewealive.samples.benchmarks.report.BenchmarkEnvironment;
+import io.arewealive.samples.benchmarks.report.BenchmarkReport;
+import io.arewealive.samples.benchmarks.report.MeasurementNames;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Measures memory and CPU time without clients and writes: of servers that retain the default number of table changes, of embedded nodes, and
+ * of Hazelcast members. The clusters have three members each, and run at the same time.
+ */
+public final class IdleFootprintBenchmark {
+
+    private static final int RETAINED_CHANGES = 10_000;
+    private static final String HEAP = "-Xmx64m";
+    private static final int SETTLE_MILLIS = 60_000;
+
+    private final BenchmarkContext context;
+
+    public IdleFootprintBenchmark(BenchmarkContext context) {
+        this.context = context;
+    }
+
+    public void measure() throws IOException, InterruptedException {
+        for (String profile : context.profiles()) {
+            try (var hazelcast = new JavaPeerCluster(context, JavaPeerCluster.HAZELCAST, 3);
+                    var embedded = new ServiceCluster(context);
+                    var withMaster = AwaCluster.onLoopback(context, profile, 3);
+                    var withoutMaster = AwaCluster.onLoopback(context, profile, 3)) {
+                List<Long> members = new ArrayList<>();
+                if (profile.equals(context.profiles().get(0))) {
+                    context.measurePeer("Hazelcast", () -> {
+                        hazelcast.startAll();
+                        hazelcast.members().forEach(member -> members.add(member.pid()));
+                    });
+                }
+                embedded.startListed(profile);
+                measure(
+                        profile,
+                        start(withMaster, profile, true),
+                        start(withoutMaster, profile, false),
+                        embedded.pids(),
+                        members);
+            }
+        }
+    }
+
+    /** Starts servers and returns their process ids. A master renews a lease; embedded nodes have none by default. */
+    private List<Long> start(AwaCluster cluster, String profile, boolean hasMaster)
+            throws IOException, InterruptedException {
+        cluster.servers()
+                .forEach(server -> server.setEnvironment("AWA_JAVA_OPTS", HEAP + " -Dawa.master=" + hasMaster));
+        DataSeeder.writeChanges(
+                context, cluster.first(), profile, RETAINED_CHANGES, RETAINED_CHANGES + RETAINED_CHANGES / 2);
+        cluster.start();
+        cluster.servers().forEach(AwaServerProcess::disconnect);
+        return cluster.servers().stream().map(AwaServerProcess::pid).toList();
+    }
+
+    private void measure(
+            String profile, List<Long> withMaster, List<Long> withoutMaster, List<Long> embedded, List<Long> hazelcast)
+            throws IOException, InterruptedException {
+        Thread.sleep(SETTLE_MILLIS);
+        Map<String, CpuUsage> usage = new LinkedHashMap<>();
+        usage.put(MeasurementNames.IDLE_CPU, new CpuUsage(withMaster));
+        usage.put(MeasurementNames.IDLE_CPU_WITHOUT_MASTER, new CpuUsage(withoutMaster));
+        usage.put(MeasurementNames.IDLE_CPU_EMBEDDED, new CpuUsage(embedded));
+        var peerUsage = new CpuUsage(hazelcast);
+        Thread.sleep(context.options().idle().toMillis());
+        BenchmarkReport report = context.report();
+        usage.forEach((name, cpu) -> report.addResult(name, "s", profile, cpu.secondsPerMinute()));
+        report.addResult(MeasurementNames.IDLE_MEMORY, "MiB", profile, memory(withMaster));
+        if (!hazelcast.isEmpty()) {
+            List<Double> cpu = peerUsage.secondsPerMinute();
+            usage.keySet().forEach(name -> report.addPeerResult(name, "s", "Hazelcast", cpu));
+            report.addPeerResult(MeasurementNames.IDLE_MEMORY, "MiB", "Hazelcast", memory(hazelcast));
+        }
+    }
+
+    private static List<Double> memory(List<Long> pids) throws IOException {
+        List<Double> mebibytes = new ArrayList<>();
+        for (long pid : pids) {
+            mebibytes.add(BenchmarkEnvironment.residentMebibytes(pid));
+        }
+        return mebibytes;
+    }
+}

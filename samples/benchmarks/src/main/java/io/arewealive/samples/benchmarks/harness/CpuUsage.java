@@ -1,0 +1,55 @@
+package io.arewealive.samples.benchmarks.harness;
+
+import io.arewealive.samples.benchmarks.report.BenchmarkEnvironment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The CPU time that processes use from the creation of this object on. */
+public final class CpuUsage {
+
+    private final List<Long> pids;
+    private final List<Double> initialSeconds;
+    private final long beginNanos = System.nanoTime();
+
+    public CpuUsage(List<Long> pids) {
+        this.pids = List.copyOf(pids);
+        this.initialSeconds =
+                pids.stream().map(BenchmarkEnvironment::cpuSeconds).toList();
+    }
+
+    /** Returns the CPU seconds per minute of each process. */
+    public List<Double> secondsPerMinute() {
+        double minutes = (System.nanoTime() - beginNanos) / 60e9;
+        return IntStream.range(0, pids.size())
+                .mapToObj(i -> (BenchmarkEnvironment.cpuSeconds(pids.get(i)) - initialSeconds.get(i)) / minutes)
+                .toList();
+    }
+
+    /** Returns the CPU time of JVMs since their start, except that of their JIT compilers, which does not grow with the amount of work. */
+    public static double secondsWithoutCompilers(List<Long> pids) throws IOException {
+        double seconds = 0;
+        for (long pid : pids) {
+            try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+                seconds += BenchmarkEnvironment.cpuSeconds(pid)
+                        - threads.mapToDouble(CpuUsage::compilerSeconds).sum();
+            }
+        }
+        return seconds;
+    }
+
+    private static double compilerSeconds(Path thread) {
+        try {
+            return Files.readString(thread.resolve("comm")).contains(" CompilerThre")
+                    ? Long.parseLong(Files.readString(thread.resolve("schedstat"))
+                                    .split(" ", 2)[0])
+                            / 1e9
+                    : 0;
+        } catch (IOException e) {
+            return 0; // the thread has just ended
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.arewealive.samples.benchmarks.options;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The command-line options.
+ *
+ * @param script the launcher's start script
+ * @param peers the directory with the jars of the peers
+ * @param benchmarks the benchmarks to run
+ * @param profiles the AWA profiles to measure
+ * @param rounds the base number of repetitions; some benchmarks use a multiple or a fraction of it
+ * @param idle how long the resources of idle servers are measured
+ * @param busy how long false alarms are counted under CPU contention
+ * @param busyServers the number of servers beside the busy threads
+ * @param large the cluster sizes of the benchmark {@code large}
+ * @param tls whether connections between AWA nodes use TLS
+ */
+public record BenchmarkOptions(
+        Path script,
+        Path peers,
+        Set<BenchmarkType> benchmarks,
+        List<String> profiles,
+        int rounds,
+        Duration idle,
+        Duration busy,
+        int busyServers,
+        List<Integer> large,
+        boolean tls) {
+
+    private static final Set<String> KEYS =
+            Set.of("only", "profile", "rounds", "idle", "busy", "busy-servers", "large", "tls");
+
+    /** Parses the paths of the script and of the peers, followed by options of the form {@code --key=value}. */
+    public static BenchmarkOptions parse(String... args) {
+        if (args.length < 2) {
+            throw new IllegalArgumentException(
+                    "the first two arguments must be the launcher's start script and the directory with the peers' jars");
+        }
+        Map<String, String> values = new TreeMap<>();
+        for (int i = 2; i < args.length; i++) {
+            // The former name of that benchmark is still accepted.
+            String[] pair = args[i].replace("crowd", "large").split("=", 2);
+            String key = pair[0].replaceFirst("^--", "");
+            if (pair.length != 2 || !pair[0].startsWith("--") || !KEYS.contains(key)) {
+                throw new IllegalArgumentException(
+                        "unknown option \"" + args[i] + "\"; available: --only=BENCHMARK,…"
+                                + " --profile=default,fast --rounds=10 --idle=SECONDS --busy=MINUTES --busy-servers=3 --large=20,50,100 --tls=on|off");
+            }
+            values.put(key, pair[1]);
+        }
+        String only = values.getOrDefault("only", "");
+        return new BenchmarkOptions(
+                Path.of(args[0]).toAbsolutePath(),
+                Path.of(args[1]).toAbsolutePath(),
+                only.isEmpty() ? BenchmarkType.defaults() : BenchmarkType.parse(only),
+                List.of(values.getOrDefault("profile", "default,fast").split(",", -1)),
+                parseNumber(values, "rounds", 10),
+                Duration.ofSeconds(parseNumber(values, "idle", 60)),
+                Duration.ofMinutes(parseNumber(values, "busy", 10)),
+                parseNumber(values, "busy-servers", 3),
+                parseSizes(values.getOrDefault("large", "20,50,100")),
+                parseSwitch(values.getOrDefault("tls", "on")));
+    }
+
+    /** Resolves a path against the root of the source tree in which the peers were built. */
+    public Path sourceFile(String path) {
+        return peers.resolve("../../../../..").resolve(path).normalize();
+    }
+
+    private static boolean parseSwitch(String value) {
+        return switch (value) {
+            case "on" -> true;
+            case "off" -> false;
+            default -> throw new IllegalArgumentException("--tls=" + value + ": must be on or off");
+        };
+    }
+
+    private static List<Integer> parseSizes(String text) {
+        if (!text.matches("([2-9]|[1-9]\\d{1,2})(,([2-9]|[1-9]\\d{1,2}))*")) {
+            throw new IllegalArgumentException(
+                    "--large=" + text + ": must be numbers from 2 to 999, separated by commas");
+        }
+        return Stream.of(text.split(",", -1)).map(Integer::valueOf).toList();
+    }
+
+    private static int parseNumber(Map<String, String> values, String key, int defaultValue) {
+        String text = values.getOrDefault(key, Integer.toString(defaultValue));
+        if (!text.matches("[1-9]\\d{0,5}")) {
+            throw new IllegalArgumentException("--" + key + "=" + text + ": must be a number from 1 to 999999");
+        }
+        return Integer.parseInt(text);
+    }
+}
