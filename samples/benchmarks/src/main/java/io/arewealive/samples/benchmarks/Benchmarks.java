@@ -10,6 +10,7 @@ import io.arewealive.samples.benchmarks.failure.NetworkPartitionBenchmark;
 import io.arewealive.samples.benchmarks.failure.ProcessPauseBenchmark;
 import io.arewealive.samples.benchmarks.footprint.IdleFootprintBenchmark;
 import io.arewealive.samples.benchmarks.footprint.LargeClusterBenchmark;
+import io.arewealive.samples.benchmarks.footprint.SimulatedClusterBenchmark;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.BenchmarkKeys;
 import io.arewealive.samples.benchmarks.micro.JmhRunner;
@@ -32,14 +33,16 @@ import io.arewealive.samples.benchmarks.store.NodeTableUpdateBenchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Measures AWA and its peers, which are comparable products, in one run. Prints a line of JSON for each measurement, a table after each
  * benchmark, and at the end a table of all measurements with the environment.
  *
- * <p>Arguments: the launcher's start script, the directory with the peers' jars, then options; {@code samples/benchmarks/run} lists them.
+ * <p>Arguments: the launcher's start script, the directory with the peers' jars, then options; {@code samples/benchmarks/usage.txt} lists them.
  * The exit code is 1 if a measurement failed, and 64 if an argument is invalid.
  */
 public final class Benchmarks {
@@ -66,9 +69,18 @@ public final class Benchmarks {
             BenchmarkKeys keys = options.tls()
                     ? BenchmarkKeys.generate(options.script(), directory.resolve("keys"))
                     : BenchmarkKeys.none();
-            var context = new BenchmarkContext(options, directory, keys, report);
+            var context = new BenchmarkContext(options, directory, keys, report, !BaselineProcess.isCurrent());
             for (BenchmarkType type : options.benchmarks()) {
-                measure(context, type);
+                if (BaselineProcess.isCurrent() && !type.isComparedWithBaseline()) {
+                    continue;
+                }
+                long begin = System.nanoTime();
+                measure(context, type, List.of(args).subList(1, args.length));
+                report.printNewResults();
+                if (context.measuresPeers()) {
+                    System.err.println("run: " + type.optionValue() + " took "
+                            + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s");
+                }
             }
         } finally {
             if (report.isComplete()) {
@@ -81,15 +93,25 @@ public final class Benchmarks {
         return report.isComplete() ? 0 : 1;
     }
 
-    private static void measure(BenchmarkContext context, BenchmarkType type) throws InterruptedException {
-        try {
-            benchmark(context, type).run();
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (Exception e) {
-            context.report().addFailure("the benchmark " + type.optionValue(), e);
+    private static void measure(BenchmarkContext context, BenchmarkType type, List<String> arguments)
+            throws InterruptedException {
+        String subject = "the benchmark " + type.optionValue();
+        boolean hasBaseline = context.options().baseline().isPresent() && type.isComparedWithBaseline();
+        // Idle clusters hardly disturb each other, so they share the minutes of waiting.
+        boolean isConcurrent = hasBaseline && type == BenchmarkType.IDLE;
+        if (!isConcurrent) {
+            context.attempt(subject, benchmark(context, type));
         }
-        context.report().printNewResults();
+        if (hasBaseline) {
+            context.attempt(subject + " of the baseline", () -> {
+                try (var baseline = new BaselineProcess(context, type, arguments)) {
+                    if (isConcurrent) {
+                        context.attempt(subject, benchmark(context, type));
+                    }
+                    baseline.awaitResults();
+                }
+            });
+        }
     }
 
     private static BenchmarkContext.Task benchmark(BenchmarkContext context, BenchmarkType type) {
@@ -115,6 +137,7 @@ public final class Benchmarks {
             case CHECKS -> new ClusterCheckBenchmark(context)::measure;
             case BUSY -> new CpuContentionBenchmark(context)::measure;
             case LARGE -> new LargeClusterBenchmark(context)::measure;
+            case SIMULATED -> new SimulatedClusterBenchmark(context)::measure;
             case JMH -> new JmhRunner(context)::measure;
             case BEANS -> new MBeanReadBenchmark(context)::measure;
             case SNMP -> new SnmpBenchmark(context)::measure;

@@ -71,7 +71,8 @@ public final class ServiceNode {
 
     private String schedule(int jobs, Duration period) {
         IntStream.range(0, jobs)
-                .forEach(job -> awa.schedule("job-" + job, Schedule.every(period), due -> runs.add(job, due)));
+                .forEach(job ->
+                        awa.failover().schedule("job-" + job, Schedule.every(period), due -> runs.add(job, due)));
         return "";
     }
 

@@ -14,8 +14,10 @@ import java.util.List;
  * @param directory the parent of the working directories of all servers and peers
  * @param keys the TLS keys of all AWA clusters
  * @param report collects the measurements
+ * @param measuresPeers false in the JVM that measures a baseline
  */
-public record BenchmarkContext(BenchmarkOptions options, Path directory, BenchmarkKeys keys, BenchmarkReport report) {
+public record BenchmarkContext(
+        BenchmarkOptions options, Path directory, BenchmarkKeys keys, BenchmarkReport report, boolean measuresPeers) {
 
     public int rounds() {
         return options.rounds();
@@ -32,7 +34,9 @@ public record BenchmarkContext(BenchmarkOptions options, Path directory, Benchma
 
     /** Measures a peer, which is a comparable product. A failure is reported, and the benchmark continues. */
     public void measurePeer(String name, Task task) throws InterruptedException {
-        attempt("the peer " + name, task);
+        if (measuresPeers) {
+            attempt("the peer " + name, task);
+        }
     }
 
     /** Runs a step whose failure is reported, and does not prevent the following steps. */

@@ -41,7 +41,7 @@ public record ClassPath(List<Path> entries) {
                 .toList());
     }
 
-    boolean hasVersionOf(String fileName) {
+    public boolean hasVersionOf(String fileName) {
         return !filter(name -> artifact(name).equals(artifact(fileName)))
                 .entries
                 .isEmpty();

@@ -82,8 +82,9 @@ public final class SnmpBenchmark {
             AwaCluster.awaitOnline(server);
             var awa = new Agent("", port, NODE_NAME);
             var peer = new Agent("snmpd", snmpd.port(), EXTEND_LINES);
-            measure(MeasurementNames.V2C, SnmpClient::v2c, awa, peer);
-            measure(MeasurementNames.V3, SnmpClient::v3, awa, peer);
+            Agent[] agents = context.measuresPeers() ? new Agent[] {awa, peer} : new Agent[] {awa};
+            measure(MeasurementNames.V2C, SnmpClient::v2c, agents);
+            measure(MeasurementNames.V3, SnmpClient::v3, agents);
             measureCheckCommand(port);
         }
     }

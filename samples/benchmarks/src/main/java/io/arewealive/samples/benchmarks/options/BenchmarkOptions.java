@@ -4,12 +4,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The command-line options.
+ * The command-line options, which {@code usage.txt} describes.
  *
  * @param script the launcher's start script
  * @param peers the directory with the jars of the peers
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
  * @param busy how long false alarms are counted under CPU contention
  * @param busyServers the number of servers beside the busy threads
  * @param large the cluster sizes of the benchmark {@code large}
+ * @param simulated the cluster sizes in the simulator
+ * @param baseline the commit to compare with
  * @param tls whether connections between AWA nodes use TLS
  */
 public record BenchmarkOptions(
@@ -32,10 +35,12 @@ public record BenchmarkOptions(
         Duration busy,
         int busyServers,
         List<Integer> large,
+        List<Integer> simulated,
+        Optional<String> baseline,
         boolean tls) {
 
-    private static final Set<String> KEYS =
-            Set.of("only", "profile", "rounds", "idle", "busy", "busy-servers", "large", "tls");
+    private static final Set<String> KEYS = Set.of(
+            "only", "profile", "rounds", "idle", "busy", "busy-servers", "large", "simulated", "baseline", "tls");
 
     /** Parses the paths of the script and of the peers, followed by options of the form {@code --key=value}. */
     public static BenchmarkOptions parse(String... args) {
@@ -46,12 +51,11 @@ public record BenchmarkOptions(
         Map<String, String> values = new TreeMap<>();
         for (int i = 2; i < args.length; i++) {
             // The former name of that benchmark is still accepted.
-            String[] pair = args[i].replace("crowd", "large").split("=", 2);
+            String argument = args[i].startsWith("--baseline=") ? args[i] : args[i].replace("crowd", "large");
+            String[] pair = argument.split("=", 2);
             String key = pair[0].replaceFirst("^--", "");
             if (pair.length != 2 || !pair[0].startsWith("--") || !KEYS.contains(key)) {
-                throw new IllegalArgumentException(
-                        "unknown option \"" + args[i] + "\"; available: --only=BENCHMARK,…"
-                                + " --profile=default,fast --rounds=10 --idle=SECONDS --busy=MINUTES --busy-servers=3 --large=20,50,100 --tls=on|off");
+                throw new IllegalArgumentException("unknown option \"" + args[i] + "\"; --help lists the options");
             }
             values.put(key, pair[1]);
         }
@@ -60,12 +64,14 @@ public record BenchmarkOptions(
                 Path.of(args[0]).toAbsolutePath(),
                 Path.of(args[1]).toAbsolutePath(),
                 only.isEmpty() ? BenchmarkType.defaults() : BenchmarkType.parse(only),
-                List.of(values.getOrDefault("profile", "default,fast").split(",", -1)),
+                parseProfiles(values.getOrDefault("profile", "default,fast")),
                 parseNumber(values, "rounds", 10),
                 Duration.ofSeconds(parseNumber(values, "idle", 60)),
                 Duration.ofMinutes(parseNumber(values, "busy", 10)),
                 parseNumber(values, "busy-servers", 3),
-                parseSizes(values.getOrDefault("large", "20,50,100")),
+                parseSizes(values, "large", "10,20,50", 2, 999),
+                parseSizes(values, "simulated", "100,300,1000", 3, 1_000),
+                Optional.ofNullable(values.get("baseline")).map(BenchmarkOptions::parseCommit),
                 parseSwitch(values.getOrDefault("tls", "on")));
     }
 
@@ -82,12 +88,34 @@ public record BenchmarkOptions(
         };
     }
 
-    private static List<Integer> parseSizes(String text) {
-        if (!text.matches("([2-9]|[1-9]\\d{1,2})(,([2-9]|[1-9]\\d{1,2}))*")) {
+    private static List<String> parseProfiles(String text) {
+        List<String> profiles = List.of(text.split(",", -1));
+        if (!Set.of("default", "fast", "wan").containsAll(profiles)) {
             throw new IllegalArgumentException(
-                    "--large=" + text + ": must be numbers from 2 to 999, separated by commas");
+                    "--profile=" + text + ": must be default, fast or wan, separated by commas");
         }
-        return Stream.of(text.split(",", -1)).map(Integer::valueOf).toList();
+        return profiles;
+    }
+
+    private static String parseCommit(String text) {
+        if (!text.matches("\\w[\\w./~^-]*")) {
+            throw new IllegalArgumentException("--baseline=" + text + ": must be a commit, tag or branch");
+        }
+        return text;
+    }
+
+    private static List<Integer> parseSizes(
+            Map<String, String> values, String key, String defaultValue, int min, int max) {
+        String text = values.getOrDefault(key, defaultValue);
+        if (text.matches("\\d{1,4}(,\\d{1,4})*")) {
+            List<Integer> sizes =
+                    Stream.of(text.split(",", -1)).map(Integer::valueOf).toList();
+            if (sizes.stream().allMatch(size -> size >= min && size <= max)) {
+                return sizes;
+            }
+        }
+        throw new IllegalArgumentException(
+                "--" + key + "=" + text + ": must be numbers from " + min + " to " + max + ", separated by commas");
     }
 
     private static int parseNumber(Map<String, String> values, String key, int defaultValue) {

@@ -50,6 +50,8 @@ public enum BenchmarkType {
     BUSY,
     /** Many servers on one machine. */
     LARGE,
+    /** Still more nodes in the simulator. */
+    SIMULATED,
     /** Microbenchmarks of the components of a node. */
     JMH,
     /** Reads of JMX attributes. */
@@ -76,7 +78,15 @@ public enum BenchmarkType {
                     .orElseThrow(() -> new IllegalArgumentException("--only=" + text + ": \"" + word
                             + "\" is not a benchmark; available: " + available() + ", all")));
         }
+        if (types.contains(LARGE)) {
+            types.add(SIMULATED);
+        }
         return types;
+    }
+
+    /** Returns whether the benchmark is repeated for a baseline. The others need recent features, or the internals of this source tree. */
+    public boolean isComparedWithBaseline() {
+        return !EnumSet.of(DATABASE, JOBS, LOCKS, TASKS, SPRING, SIMULATED, JMH).contains(this);
     }
 
     public String optionValue() {

@@ -1,7 +1,6 @@
 package io.arewealive.samples.benchmarks.report;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The values of a repeated measurement.
@@ -37,27 +36,8 @@ public record BenchmarkResult(String name, String unit, String profile, List<Dou
         return values.get(values.size() - 1);
     }
 
-    /**
-     * Returns the result as a line of JSON.
-     *
-     * @param profileKey the JSON key of the profile
-     */
-    String json(String profileKey, BenchmarkEnvironment environment) {
-        return String.format(
-                Locale.ROOT,
-                "{\"figure\":\"%s\",\"%s\":\"%s\",\"unit\":\"%s\",\"times\":%d,\"median\":%.2f,\"min\":%.2f,\"max\":%.2f,%s}",
-                name,
-                profileKey,
-                profile,
-                unit,
-                values.size(),
-                median(),
-                minimum(),
-                maximum(),
-                environment.json());
-    }
-
-    public static String format(double value) {
-        return String.format(Locale.ROOT, value < 10 ? "%.2f" : value < 100 ? "%.1f" : "%.0f", value);
+    /** Returns whether the values are operations per second, of which more are better. Of everything else, less is better. */
+    boolean isRate() {
+        return unit.equals("a second") || unit.equals("1/s");
     }
 }

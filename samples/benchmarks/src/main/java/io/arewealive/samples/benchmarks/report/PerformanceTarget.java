@@ -1,94 +1,87 @@
 package io.arewealive.samples.benchmarks.report;
 
-import java.util.Map;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
-/**
- * The limit that a measurement has to meet.
- *
- * @param limit in the unit of the measurement
- * @param rule which value the limit applies to
- */
-record PerformanceTarget(double limit, Rule rule) {
+/** What a measurement has to meet: a ratio to another result of the same run, or a count that does not depend on the machine. */
+sealed interface PerformanceTarget {
 
-    /** Which value the limit applies to. */
-    enum Rule {
-        /** The median must not exceed the limit. */
-        MEDIAN_AT_MOST,
-        /** No value may exceed the limit. */
-        MAXIMUM_AT_MOST,
-        /** The median must reach the limit. */
-        MEDIAN_AT_LEAST
-    }
+    /** Returns the limit in the unit of the result; empty if this run lacks the result that it refers to. */
+    Optional<Double> limit(BenchmarkResult result, RunResults run);
 
-    private static final Map<String, PerformanceTarget> TARGETS = Map.ofEntries(
-            Map.entry(MeasurementNames.START, new PerformanceTarget(600, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.RESTART, new PerformanceTarget(600, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.UPDATE_ON_3_VOTERS, new PerformanceTarget(5, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.UPDATE_ON_8_NODES, new PerformanceTarget(15, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.STATUS, new PerformanceTarget(400, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.PAUSE_REPORTED + " default", new PerformanceTarget(0, Rule.MAXIMUM_AT_MOST)),
-            Map.entry(MeasurementNames.CRASH_DETECTED + " default", new PerformanceTarget(200, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.CRASH_DETECTED + " fast", new PerformanceTarget(80, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.CRASH_NEW_LEADER + " default", new PerformanceTarget(300, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.CRASH_NEW_LEADER + " fast", new PerformanceTarget(100, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.HANG_DETECTED + " default", new PerformanceTarget(900, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.HANG_DETECTED + " fast", new PerformanceTarget(400, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.HANG_NEW_LEADER + " default", new PerformanceTarget(900, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.HANG_NEW_LEADER + " fast", new PerformanceTarget(400, Rule.MEDIAN_AT_MOST)),
-            Map.entry(
-                    MeasurementNames.ISOLATION_DETECTED + " default", new PerformanceTarget(900, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.ISOLATION_DETECTED + " fast", new PerformanceTarget(400, Rule.MEDIAN_AT_MOST)),
-            Map.entry(
-                    MeasurementNames.SERVICE_CRASH_FAILOVER + " default",
-                    new PerformanceTarget(350, Rule.MEDIAN_AT_MOST)),
-            Map.entry(
-                    MeasurementNames.SERVICE_CRASH_FAILOVER + " fast", new PerformanceTarget(120, Rule.MEDIAN_AT_MOST)),
-            Map.entry(
-                    MeasurementNames.SERVICE_HANG_FAILOVER + " default",
-                    new PerformanceTarget(2_200, Rule.MEDIAN_AT_MOST)),
-            Map.entry(
-                    MeasurementNames.SERVICE_HANG_FAILOVER + " fast",
-                    new PerformanceTarget(1_300, Rule.MEDIAN_AT_MOST)),
-            Map.entry(
-                    MeasurementNames.SERVICE_ISOLATION_FAILOVER + " default",
-                    new PerformanceTarget(2_200, Rule.MEDIAN_AT_MOST)),
-            Map.entry(
-                    MeasurementNames.SERVICE_ISOLATION_FAILOVER + " fast",
-                    new PerformanceTarget(1_300, Rule.MEDIAN_AT_MOST)),
-            Map.entry("30" + MeasurementNames.CLUSTER_CHECK, new PerformanceTarget(50, Rule.MEDIAN_AT_MOST)),
-            Map.entry("100" + MeasurementNames.CLUSTER_CHECK, new PerformanceTarget(150, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.MONITORING_CPU, new PerformanceTarget(0.3, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.MONITORING_DELAY, new PerformanceTarget(100, Rule.MAXIMUM_AT_MOST)),
-            Map.entry(MeasurementNames.MONITORING_LOG_ENTRIES, new PerformanceTarget(0, Rule.MAXIMUM_AT_MOST)),
-            Map.entry(MeasurementNames.PARTITION_HEALED, new PerformanceTarget(4000, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.JOIN_CHANGES_WITHOUT_JVM, new PerformanceTarget(800, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.JOIN_KEYS_WITHOUT_JVM, new PerformanceTarget(800, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.IDLE_MEMORY, new PerformanceTarget(110, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.IDLE_CPU + " default", new PerformanceTarget(0.3, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.WRITE_1_CLIENT, new PerformanceTarget(2_500, Rule.MEDIAN_AT_LEAST)),
-            Map.entry(MeasurementNames.WRITE_LATENCY, new PerformanceTarget(0.35, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.WRITE_64_CLIENTS, new PerformanceTarget(45_000, Rule.MEDIAN_AT_LEAST)),
-            Map.entry(MeasurementNames.WRITE_64_CLIENTS_FOLLOWER, new PerformanceTarget(22_500, Rule.MEDIAN_AT_LEAST)),
-            Map.entry(MeasurementNames.READ_64_CLIENTS, new PerformanceTarget(20_000, Rule.MEDIAN_AT_LEAST)),
-            Map.entry(MeasurementNames.WRITE_MEMORY_GROWTH, new PerformanceTarget(16, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.CHECK_AWA, new PerformanceTarget(150, Rule.MEDIAN_AT_MOST)),
-            Map.entry(MeasurementNames.CONTENTION_FALSE_OFFLINE, new PerformanceTarget(0, Rule.MAXIMUM_AT_MOST)));
+    boolean isMet(BenchmarkResult result, double limit);
 
-    /** Returns the target of a measurement, if it has one. Under CPU contention, the limit is twice that of an idle machine. */
-    static Optional<PerformanceTarget> find(String name, String profile) {
-        if (name.startsWith(MeasurementNames.CONTENTION_PREFIX) && !TARGETS.containsKey(name)) {
-            return find(name.substring(MeasurementNames.CONTENTION_PREFIX.length()), profile)
-                    .map(target -> new PerformanceTarget(target.limit * 2, target.rule));
+    String description();
+
+    /** No value may exceed this number. */
+    record Count(int maximum) implements PerformanceTarget {
+        @Override
+        public Optional<Double> limit(BenchmarkResult result, RunResults run) {
+            return Optional.of((double) maximum);
         }
-        return Optional.ofNullable(TARGETS.getOrDefault(name + " " + profile, TARGETS.get(name)));
+
+        @Override
+        public boolean isMet(BenchmarkResult result, double limit) {
+            return result.maximum() <= limit;
+        }
+
+        @Override
+        public String description() {
+            return "at most " + maximum;
+        }
     }
 
-    boolean isMetBy(BenchmarkResult result) {
-        return switch (rule) {
-            case MEDIAN_AT_MOST -> result.median() <= limit;
-            case MAXIMUM_AT_MOST -> result.maximum() <= limit;
-            case MEDIAN_AT_LEAST -> result.median() >= limit;
-        };
+    /** The median must not be worse than a multiple of the median of a reference. */
+    record Ratio(
+            double factor,
+            String referenceName,
+            BiFunction<BenchmarkResult, RunResults, Optional<BenchmarkResult>> reference)
+            implements PerformanceTarget {
+        @Override
+        public Optional<Double> limit(BenchmarkResult result, RunResults run) {
+            return reference.apply(result, run).map(found -> factor * found.median());
+        }
+
+        @Override
+        public boolean isMet(BenchmarkResult result, double limit) {
+            return result.isRate() ? result.median() >= limit : result.median() <= limit;
+        }
+
+        @Override
+        public String description() {
+            return factor + " x " + referenceName;
+        }
+    }
+
+    static PerformanceTarget bestPeer(double factor) {
+        return new Ratio(
+                factor,
+                "the best peer",
+                (result, run) -> RunResults.named(result.name(), run.peers)
+                        .min(Comparator.comparingDouble(peer -> peer.isRate() ? -peer.median() : peer.median())));
+    }
+
+    static PerformanceTarget peer(double factor, String peer) {
+        return new Ratio(factor, peer, (result, run) -> RunResults.find(result.name(), peer, run.peers));
+    }
+
+    /** Refers to another measurement of a peer. */
+    static PerformanceTarget peer(double factor, String peer, String name) {
+        return new Ratio(factor, peer + ": " + name, (result, run) -> RunResults.find(name, peer, run.peers));
+    }
+
+    /** Refers to another measurement, with the same profile if there is one. */
+    static PerformanceTarget figure(double factor, String name) {
+        return new Ratio(
+                factor,
+                name,
+                (result, run) -> RunResults.find(name, result.profile(), run.awa)
+                        .or(() -> RunResults.named(name, run.awa).findFirst()));
+    }
+
+    static PerformanceTarget baseline() {
+        return new Ratio(
+                1, "the baseline", (result, run) -> RunResults.find(result.name(), result.profile(), run.baseline));
     }
 }

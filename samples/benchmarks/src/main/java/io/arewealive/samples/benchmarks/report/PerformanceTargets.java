@@ -1,0 +1,74 @@
+package io.arewealive.samples.benchmarks.report;
+
+import static io.arewealive.samples.benchmarks.report.PerformanceTarget.baseline;
+import static io.arewealive.samples.benchmarks.report.PerformanceTarget.bestPeer;
+import static io.arewealive.samples.benchmarks.report.PerformanceTarget.figure;
+import static io.arewealive.samples.benchmarks.report.PerformanceTarget.peer;
+
+import java.util.List;
+
+/** The targets of all measurements. Those without one are only compared with the baseline. */
+final class PerformanceTargets {
+
+    private PerformanceTargets() {}
+
+    static List<PerformanceTarget> of(String name, String profile) {
+        return switch (name) {
+            case MeasurementNames.START,
+                    MeasurementNames.IDLE_MEMORY,
+                    MeasurementNames.CRASH_DETECTED,
+                    MeasurementNames.HANG_DETECTED,
+                    MeasurementNames.SERVICE_CRASH_FAILOVER -> List.of(bestPeer(1));
+            case MeasurementNames.RESTART -> List.of(peer(1.5, MeasurementNames.FLOOR));
+            case MeasurementNames.STATUS -> List.of(peer(1, MeasurementNames.FLOOR, MeasurementNames.RESTART));
+            case MeasurementNames.CHECK_AWA -> List.of(figure(0.4, MeasurementNames.STATUS));
+            case MeasurementNames.SPRING_START -> List.of(bestPeer(1.05));
+            case MeasurementNames.UPDATE_ON_3_VOTERS -> List.of(figure(2, MeasurementNames.UPDATE_ACKNOWLEDGED));
+            case MeasurementNames.UPDATE_ON_8_NODES -> List.of(figure(3, MeasurementNames.UPDATE_ON_3_VOTERS));
+            case MeasurementNames.CRASH_NEW_LEADER -> List.of(figure(1.5, MeasurementNames.CRASH_DETECTED));
+            case MeasurementNames.HANG_NEW_LEADER, MeasurementNames.ISOLATION_DETECTED ->
+                List.of(figure(1.25, MeasurementNames.HANG_DETECTED));
+            case MeasurementNames.PARTITION_HEALED -> List.of(figure(4.5, MeasurementNames.ISOLATION_DETECTED));
+            case MeasurementNames.SERVICE_HANG_FAILOVER -> List.of(peer(1, "Hazelcast tuned"));
+            case MeasurementNames.SERVICE_ISOLATION_FAILOVER, MeasurementNames.CONTAINER_CRASH_FAILOVER ->
+                List.of(figure(1.25, MeasurementNames.SERVICE_HANG_FAILOVER));
+            case 30 + MeasurementNames.CLUSTER_CHECK -> List.of(figure(0.25, 30 + MeasurementNames.SERF_QUERY));
+            case 100 + MeasurementNames.CLUSTER_CHECK -> List.of(figure(0.25, 100 + MeasurementNames.SERF_QUERY));
+            case MeasurementNames.JOIN_CHANGES + MeasurementNames.BEYOND_EMPTY,
+                    MeasurementNames.JOIN_KEYS + MeasurementNames.BEYOND_EMPTY ->
+                List.of(peer(1, "etcd", MeasurementNames.JOIN_KEYS));
+            case MeasurementNames.IDLE_CPU,
+                    MeasurementNames.IDLE_CPU_WITHOUT_MASTER,
+                    MeasurementNames.IDLE_CPU_EMBEDDED -> List.of(bestPeer(1), baseline());
+            case MeasurementNames.WRITE_1_CLIENT, MeasurementNames.WRITE_LATENCY, MeasurementNames.WRITE_64_CLIENTS ->
+                List.of(peer(1, "etcd"));
+            case MeasurementNames.WRITE_64_CLIENTS_FOLLOWER -> List.of(figure(0.5, MeasurementNames.WRITE_64_CLIENTS));
+            case MeasurementNames.READ_64_CLIENTS -> List.of(figure(1, MeasurementNames.WRITE_64_CLIENTS));
+            case MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_MEDIAN_LATENESS,
+                    MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_MAXIMUM_LATENESS ->
+                List.of(peer(0.5, "db-scheduler tuned"), peer(0.5, "Quartz tuned"));
+            case MeasurementNames.JOBS_10_000 + MeasurementNames.JOB_CPU ->
+                List.of(figure(12, MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_CPU));
+            case MeasurementNames.TASKS_THREADS -> List.of(new PerformanceTarget.Count(30));
+            case MeasurementNames.MONITORING_LOG_ENTRIES, MeasurementNames.CONTENTION_FALSE_OFFLINE ->
+                List.of(new PerformanceTarget.Count(0));
+            case MeasurementNames.PAUSE_REPORTED ->
+                profile.equals("default") ? List.of(new PerformanceTarget.Count(0)) : List.of();
+            default -> byPrefix(name);
+        };
+    }
+
+    private static List<PerformanceTarget> byPrefix(String name) {
+        if (name.startsWith(MeasurementNames.LOCK)) {
+            return List.of(peer(1, "Curator"));
+        }
+        if (name.startsWith(MeasurementNames.DATABASE_LOCK)) {
+            return List.of(peer(name.endsWith(MeasurementNames.LOCK_1_THREAD) ? 2 : 1, "ShedLock"));
+        }
+        if (name.startsWith(MeasurementNames.CONTENTION_PREFIX)
+                && !name.equals(MeasurementNames.CONTENTION_FALSE_SUSPECT)) {
+            return List.of(figure(2, name.substring(MeasurementNames.CONTENTION_PREFIX.length())));
+        }
+        return List.of();
+    }
+}

@@ -1,0 +1,39 @@
+package io.arewealive.samples.benchmarks.options;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class BenchmarkOptionsTest {
+
+    @Test
+    void refusesInvalidOptions() {
+        for (String option : List.of(
+                "--round=3",
+                "--rounds=0",
+                "--only=job",
+                "--profile=slow",
+                "--large=1",
+                "--simulated=1001",
+                "--baseline=")) {
+            assertThrows(IllegalArgumentException.class, () -> BenchmarkOptions.parse("awa", "peers", option), option);
+        }
+    }
+
+    @Test
+    void formerNameOfLargeAlsoSelectsSimulator() {
+        assertEquals(
+                Set.of(BenchmarkType.LARGE, BenchmarkType.SIMULATED),
+                BenchmarkOptions.parse("awa", "peers", "--only=crowd").benchmarks());
+    }
+
+    @Test
+    void requiresOnlyWhatSelectedBenchmarksNeed() {
+        var options = BenchmarkOptions.parse("awa", "peers", "--only=start,jobs,locks", "--baseline=HEAD~1");
+
+        assertEquals(List.of("baseline=HEAD~1", "postgresql"), Prerequisites.of(options));
+    }
+}
