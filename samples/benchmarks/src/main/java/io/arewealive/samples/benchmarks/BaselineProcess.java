@@ -1,5 +1,6 @@
 package io.arewealive.samples.benchmarks;
 
+import io.arewealive.samples.benchmarks.harness.BaselineBarrier;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.ClassPath;
 import io.arewealive.samples.benchmarks.options.BenchmarkType;
@@ -21,7 +22,6 @@ final class BaselineProcess implements AutoCloseable {
     /** The system property with the directory in which the script {@code run} has built the commit. */
     private static final String DIRECTORY = "benchmarks.baseline";
 
-    private static final String MARKER = "benchmarks.is-baseline";
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
     private final BenchmarkContext context;
@@ -33,8 +33,11 @@ final class BaselineProcess implements AutoCloseable {
         this.context = context;
         this.output = context.createDirectory("baseline").resolve("stdout");
         Path home = Path.of(System.getProperty(DIRECTORY), "awa-standalone", "target", "awa");
-        List<String> command = new ArrayList<>(
-                List.of("java", "-D" + MARKER + "=true", "-cp", classPath(home).toString()));
+        List<String> command = new ArrayList<>(List.of(
+                "java",
+                "-D" + BaselineBarrier.RUN_DIRECTORY + "=" + context.directory(),
+                "-cp",
+                classPath(home).toString()));
         command.addAll(
                 List.of(Benchmarks.class.getName(), home.resolve("bin/awa").toString()));
         arguments.stream()
@@ -50,7 +53,7 @@ final class BaselineProcess implements AutoCloseable {
 
     /** Returns whether this JVM is the one that measures a baseline. */
     static boolean isCurrent() {
-        return Boolean.getBoolean(MARKER);
+        return System.getProperty(BaselineBarrier.RUN_DIRECTORY) != null;
     }
 
     /** Has the same modules of AWA as this JVM, because an embedded node loads all that it finds. */

@@ -5,6 +5,7 @@ import io.arewealive.samples.benchmarks.cluster.AwaServerProcess;
 import io.arewealive.samples.benchmarks.cluster.DataSeeder;
 import io.arewealive.samples.benchmarks.cluster.JavaPeerCluster;
 import io.arewealive.samples.benchmarks.cluster.ServiceCluster;
+import io.arewealive.samples.benchmarks.harness.BaselineBarrier;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.CpuUsage;
 import io.arewealive.samples.benchmarks.report.BenchmarkEnvironment;
@@ -45,6 +46,7 @@ public final class IdleFootprintBenchmark {
                         hazelcast.members().forEach(member -> members.add(member.pid()));
                     });
                 }
+                BaselineBarrier.await(context, "idle-start-" + profile);
                 embedded.startListed(profile);
                 measure(
                         profile,
@@ -71,6 +73,7 @@ public final class IdleFootprintBenchmark {
     private void measure(
             String profile, List<Long> withMaster, List<Long> withoutMaster, List<Long> embedded, List<Long> hazelcast)
             throws IOException, InterruptedException {
+        BaselineBarrier.await(context, "idle-settle-" + profile);
         Thread.sleep(SETTLE_MILLIS);
         Map<String, CpuUsage> usage = new LinkedHashMap<>();
         usage.put(MeasurementNames.IDLE_CPU, new CpuUsage(withMaster));

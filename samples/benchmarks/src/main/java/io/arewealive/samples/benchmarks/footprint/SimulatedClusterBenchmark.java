@@ -49,6 +49,7 @@ public final class SimulatedClusterBenchmark {
                 "-XX:MaxRAMPercentage=70",
                 "-XX:NewRatio=5",
                 "-XX:+UseCountedLoopSafepoints",
+                "-XX:LoopStripMiningIter=1",
                 "-cp",
                 classPath,
                 MAIN_CLASS,

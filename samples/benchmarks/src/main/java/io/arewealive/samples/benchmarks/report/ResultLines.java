@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class ResultLines {
 
     private static final Pattern LINE =
-            Pattern.compile("\\{\"figure\":\"(.*?)\",\"(\\w+)\":\"(.*?)\",\"unit\":\"(.*?)\".*\"values\":\\[(.*?)].*");
+            Pattern.compile("\\{\"figure\":\"(.*?)\",\"(\\w+)\":\"(.*?)\",\"unit\":\"(.*?)\".*\"values\":\\[(.*?)]");
 
     private ResultLines() {}
 
@@ -42,7 +42,7 @@ public final class ResultLines {
     public static List<BenchmarkResult> parse(List<String> lines, String profileKey) {
         return lines.stream()
                 .map(LINE::matcher)
-                .filter(line -> line.matches() && line.group(2).equals(profileKey))
+                .filter(line -> line.find() && line.group(2).equals(profileKey))
                 .map(line -> new BenchmarkResult(
                         line.group(1),
                         line.group(4),
