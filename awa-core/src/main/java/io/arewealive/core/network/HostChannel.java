@@ -5,6 +5,7 @@ import io.arewealive.node.NodeId;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -121,10 +122,12 @@ final class HostChannel implements FrameLink {
         senders.shutdownNow();
     }
 
-    private void write(Address to, ByteBuffer packet) throws Exception {
-        byte[] frame = new byte[packet.remaining()];
-        packet.duplicate().get(frame);
-        channel.send(FramePort.message(to, frame));
+    private void write(Address to, List<ByteBuffer> packets) throws Exception {
+        for (ByteBuffer packet : packets) {
+            byte[] frame = new byte[packet.remaining()];
+            packet.duplicate().get(frame);
+            channel.send(FramePort.message(to, frame));
+        }
     }
 
     private void receive(Message message) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Objects;
@@ -210,12 +211,14 @@ final class NodeConnection {
         }
     }
 
-    void send(byte[] data, int offset, int length) throws IOException {
+    void send(List<ByteBuffer> packets) throws IOException {
         wasUsed = true;
         sending.lock();
         try {
-            out.writeInt(length);
-            out.write(data, offset, length);
+            for (ByteBuffer packet : packets) {
+                out.writeInt(packet.remaining());
+                out.write(packet.array(), packet.arrayOffset() + packet.position(), packet.remaining());
+            }
             out.flush();
         } finally {
             sending.unlock();

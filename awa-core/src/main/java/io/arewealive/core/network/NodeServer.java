@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -181,12 +182,12 @@ final class NodeServer {
         all.forEach(NodeConnection::close);
     }
 
-    /** Sends a packet; opens a connection if there is none, and returns whether there was none. */
-    boolean send(Address destination, byte[] data, int offset, int length) throws IOException {
+    /** Sends packets; opens a connection if there is none, and returns whether there was none. */
+    boolean send(Address destination, List<ByteBuffer> packets) throws IOException {
         Optional<NodeConnection> existing = established(destination);
         NodeConnection connection = existing.isPresent() ? existing.get() : connect(destination);
         try {
-            connection.send(data, offset, length);
+            connection.send(packets);
             return existing.isEmpty();
         } catch (IOException e) {
             remove(connection);

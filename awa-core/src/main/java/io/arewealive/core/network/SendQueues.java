@@ -2,14 +2,15 @@ package io.arewealive.core.network;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded queue per destination, written in order by a pool thread.
@@ -21,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SendQueues<D> {
 
-    /** Writes a packet to a destination; may block. */
+    /** Writes packets to a destination; may block. */
     interface Writer<D> {
-        void write(D destination, ByteBuffer packet) throws Exception;
+        void write(D destination, List<ByteBuffer> packets) throws Exception;
     }
 
     /**
@@ -34,6 +35,9 @@ final class SendQueues<D> {
      * @param destinations the number of destinations above which idle queues are removed
      */
     record Limits(int packets, long bytes, int destinations) {}
+
+    /** Waiting packets are written together up to this size, because a write costs more than most of them. */
+    private static final int MAX_BATCH_BYTES = 16 << 10;
 
     private final Executor executor;
     private final Limits limits;
@@ -127,8 +131,8 @@ final class SendQueues<D> {
         public void run() {
             boolean orderly = false;
             try {
-                for (ByteBuffer packet = next(); packet != null; packet = next()) {
-                    write(packet);
+                for (List<ByteBuffer> batch = next(); !batch.isEmpty(); batch = next()) {
+                    write(batch);
                 }
                 orderly = true;
             } finally {
@@ -138,11 +142,11 @@ final class SendQueues<D> {
             }
         }
 
-        private void write(ByteBuffer packet) {
+        private void write(List<ByteBuffer> batch) {
             try {
-                writer.write(destination, packet);
+                writer.write(destination, batch);
             } catch (Exception e) {
-                dropped.increment();
+                dropped.add(batch.size());
                 clear();
                 unreachable.accept(destination);
             }
@@ -153,14 +157,15 @@ final class SendQueues<D> {
             clear();
         }
 
-        private synchronized @Nullable ByteBuffer next() {
-            ByteBuffer packet = waiting.poll();
-            if (packet == null) {
-                running = false;
-            } else {
-                bytes -= packet.remaining();
+        private synchronized List<ByteBuffer> next() {
+            List<ByteBuffer> batch = new ArrayList<>();
+            long before = bytes;
+            while (!waiting.isEmpty() && before - bytes < MAX_BATCH_BYTES) {
+                bytes -= waiting.element().remaining();
+                batch.add(waiting.remove());
             }
-            return packet;
+            running = !batch.isEmpty();
+            return batch;
         }
 
         synchronized boolean isIdle() {

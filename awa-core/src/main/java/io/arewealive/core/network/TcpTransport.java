@@ -521,12 +521,12 @@ final class TcpTransport extends TP
         return server.filter(each -> each.isConnectedTo(peer)).isPresent();
     }
 
-    private void write(PhysicalAddress destination, ByteBuffer packet) throws Exception {
+    private void write(PhysicalAddress destination, List<ByteBuffer> packets) throws Exception {
         if (server.isEmpty()) {
             return;
         }
-        int offset = packet.arrayOffset() + packet.position();
-        boolean hasConnected = server.get().send(destination, packet.array(), offset, packet.remaining());
+
+        boolean hasConnected = server.get().send(destination, packets);
         if (hasConnected && viewMode.isSuspended()) {
             uplink.greetingNeeded(destination);
         } else if (hasConnected) {

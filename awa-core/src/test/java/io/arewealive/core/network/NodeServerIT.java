@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +79,8 @@ class NodeServerIT {
         sent.get();
         await().until(() ->
                 one.allConnections().size() == 1 && other.allConnections().size() == 1);
-        one.send(other.localAddress(), HELLO, 0, HELLO.length);
-        other.send(one.localAddress(), HELLO, 0, HELLO.length);
+        one.send(other.localAddress(), List.of(ByteBuffer.wrap(HELLO)));
+        other.send(one.localAddress(), List.of(ByteBuffer.wrap(HELLO)));
         await().until(() -> second.packets.contains("hello from " + one.localAddress()));
         await().until(() -> first.packets.contains("hello from " + other.localAddress()));
         assertEquals(1, one.allConnections().size());
@@ -89,7 +90,7 @@ class NodeServerIT {
     private static void send(CyclicBarrier barrier, NodeServer from, NodeServer to) {
         try {
             barrier.await();
-            from.send(to.localAddress(), HELLO, 0, HELLO.length);
+            from.send(to.localAddress(), List.of(ByteBuffer.wrap(HELLO)));
         } catch (IOException e) {
             // its connection was the one that was closed; JGroups retransmits what was lost
         } catch (Exception e) {
@@ -103,7 +104,7 @@ class NodeServerIT {
         NodeServer server = server(inbox);
         try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             var peer = new IpAddress(InetAddress.getLoopbackAddress(), listener.getLocalPort());
-            server.send(peer, HELLO, 0, HELLO.length);
+            server.send(peer, List.of(ByteBuffer.wrap(HELLO)));
             assertTrue(server.isConnectedTo(peer));
 
             listener.accept().close();

@@ -24,6 +24,7 @@ class SendQueuesTest {
     private final SendQueues<String> queues =
             new SendQueues<>(this::execute, new Limits(3, 100, 10), this::write, unreachable::add);
     private boolean noThreads;
+    private int writes;
 
     @Test
     void keepsOrderPerDestinationWithOneThread() {
@@ -34,6 +35,7 @@ class SendQueuesTest {
         assertEquals(2, threads.size());
         runAll();
         assertEquals(List.of("a 1", "a 2", "b 3"), written);
+        assertEquals(2, writes, "waiting packets are written together");
         assertTrue(queues.isIdle());
     }
 
@@ -103,13 +105,14 @@ class SendQueuesTest {
         threads.add(work);
     }
 
-    private void write(String to, ByteBuffer packet) throws IOException {
+    private void write(String to, List<ByteBuffer> packets) throws IOException {
         if (to.equals("broken")) {
             throw new IOException(to);
         }
         if (to.equals("fatal")) {
             throw new StackOverflowError();
         }
-        written.add(to + " " + packet.remaining());
+        writes++;
+        packets.forEach(packet -> written.add(to + " " + packet.remaining()));
     }
 }
