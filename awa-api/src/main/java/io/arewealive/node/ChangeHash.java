@@ -1,6 +1,6 @@
 package io.arewealive.node;
 
-import java.util.Locale;
+import java.util.HexFormat;
 
 /**
  * The hash of a change list up to one version: the first 128 bits of SHA-256 over the hash before it and the encoded change. Two
@@ -29,6 +29,6 @@ public record ChangeHash(long high, long low) {
     /** 32 lower-case hex digits. */
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%016x%016x", high, low);
+        return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
     }
 }

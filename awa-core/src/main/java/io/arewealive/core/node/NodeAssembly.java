@@ -99,11 +99,8 @@ final class NodeAssembly {
 
     private static final AsyncLogger LOG = AsyncLogger.of(NodeAssembly.class);
 
-    /** How long a node that returns to its cluster tries to catch up before it opens its SQL database. */
-    private static final Duration STORE_DELAY = Duration.ofMillis(500);
-
-    /** The same for a new node, which has to copy the whole log. */
-    private static final Duration JOINING_STORE_DELAY = Duration.ofSeconds(5);
+    /** How long a node tries to catch up with its cluster before it opens its SQL database. */
+    private static final Duration STORE_DELAY = Duration.ofSeconds(5);
 
     private final AwaProvider.Plan plan;
     private final AwaConfig config;
@@ -401,10 +398,7 @@ final class NodeAssembly {
 
     /** A first node opens its database at once, because it waits for an existing cluster anyway. */
     private Duration storeDelay(boolean hasCluster) {
-        if (hasCluster) {
-            return STORE_DELAY;
-        }
-        return config.start().join().isEmpty() ? Duration.ZERO : JOINING_STORE_DELAY;
+        return hasCluster || !config.start().join().isEmpty() ? STORE_DELAY : Duration.ZERO;
     }
 
     private void watchSharedSettings(SnapshotHolder snapshots, ManagementInterfaces interfaces) {

@@ -153,6 +153,7 @@ public final class StoreWriter implements AutoCloseable {
 
     /** Returns stored events; empty if the database does not respond within {@code most}. Thread-safe. */
     public Optional<List<Event>> events(EventStream stream, long after, int limit, Duration most) {
+        openNow();
         try {
             Future<List<Event>> asked = CompletableFuture.supplyAsync(() -> store.events(stream, after, limit), thread);
             return Optional.of(asked.get(most.toMillis(), TimeUnit.MILLISECONDS));

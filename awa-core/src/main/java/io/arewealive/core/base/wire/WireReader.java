@@ -2,6 +2,7 @@ package io.arewealive.core.base.wire;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -73,6 +74,15 @@ public final class WireReader {
         System.arraycopy(data, position, value, 0, length);
         position += length;
         return Bytes.owning(value);
+    }
+
+    /** Reads like {@link #bytes}, but returns them with their length and the given number of bytes that follow. */
+    public Bytes framed(int max, int following) {
+        int from = position;
+        int length = length(max) + following;
+        require(length);
+        position += length;
+        return Bytes.owning(Arrays.copyOfRange(data, from, position));
     }
 
     /** Reads an optional value, preceded by a flag. */

@@ -26,6 +26,8 @@ import java.util.zip.CRC32C;
 public final class ChangeCodec {
 
     private static final int FORMAT = 1;
+    private static final int MAX_BYTES = 4_096;
+    private static final int HASH_BYTES = 16;
 
     private ChangeCodec() {}
 
@@ -112,21 +114,35 @@ public final class ChangeCodec {
         }
     }
 
-    /** Writes a change with its hashes. */
-    public static void writeChange(WireWriter out, NodeChange change) {
-        out.bytes(encode(change));
+    /** Encodes a change with its hashes. */
+    static Bytes toStored(NodeChange change) {
+        var out = new WireWriter().bytes(encode(change));
         writeHash(out, change.previousHash());
         writeHash(out, change.hash());
+        return out.toBytes();
     }
 
-    /** Reads what {@link #writeChange} has written. */
-    public static NodeChange readChange(WireReader in) {
-        Bytes encoded = in.bytes(4096);
-        var body = new WireReader(encoded);
+    /** Reads a result of {@link #toStored} without decoding it. */
+    static Bytes nextStored(WireReader in) {
+        return in.framed(MAX_BYTES, 2 * HASH_BYTES);
+    }
+
+    static long versionOf(Bytes stored) {
+        return readVersion(new WireReader(stored.array(), Integer.BYTES, stored.length() - Integer.BYTES));
+    }
+
+    private static long readVersion(WireReader body) {
         if (body.u8() != FORMAT) {
             throw new WireException("unsupported format of a change in the node table");
         }
-        long version = body.i64();
+        return body.i64();
+    }
+
+    static NodeChange fromStored(Bytes stored) {
+        var in = new WireReader(stored);
+        Bytes encoded = in.bytes(MAX_BYTES);
+        var body = new WireReader(encoded);
+        long version = readVersion(body);
         Action action = action(body.u8());
         var nodeId = new NodeId(body.uuid());
         Optional<Node> data = body.optional(ChangeCodec::readNode);

@@ -1,25 +1,31 @@
 package io.arewealive.core.consensus.nodetable;
 
+import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.base.wire.WireReader;
+import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.node.NodeChange;
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The stored changes of the node table, in ascending order and without gaps. Immutable, so that readers on all threads share it. Appending
  * a change copies at most one block, regardless of the length.
+ *
+ * <p>Changes are kept as a snapshot stores them: they are rarely read, and their objects would take most of the time and memory of a join.
  */
 public final class ChangeList {
 
     private static final int BLOCK_SIZE = 128;
-    private static final NodeChange[][] NONE = {};
+    private static final Bytes[][] NONE = {};
 
-    private final NodeChange[][] blocks;
+    private final Bytes[][] blocks;
     private final long floor;
     private final long first;
     private final int size;
 
-    private ChangeList(NodeChange[][] blocks, long floor, long first, int size) {
+    private ChangeList(Bytes[][] blocks, long floor, long first, int size) {
         this.blocks = blocks;
         this.floor = floor;
         this.first = first;
@@ -31,21 +37,32 @@ public final class ChangeList {
         return new ChangeList(NONE, floor, floor + 1, 0);
     }
 
-    /**
-     * Returns a list of these changes, the first of which must have the version {@code floor + 1}. Faster than repeated calls of {@link
-     * #plus}, with the same result.
-     */
-    static ChangeList of(long floor, List<NodeChange> changes) {
-        NodeChange[][] blocks = new NodeChange[(changes.size() + BLOCK_SIZE - 1) / BLOCK_SIZE][];
-        for (int i = 0; i < changes.size(); i++) {
-            NodeChange change = changes.get(i);
-            requireNext(change, floor + i);
+    /** Reads what {@link #write} has written. The first change must have the version {@code floor + 1}. */
+    static ChangeList read(long floor, WireReader in) {
+        int size = in.count(Integer.MAX_VALUE);
+        Bytes[][] blocks = new Bytes[(size + BLOCK_SIZE - 1) / BLOCK_SIZE][];
+        for (int i = 0; i < size; i++) {
+            Bytes change = ChangeCodec.nextStored(in);
+            requireNext(ChangeCodec.versionOf(change), floor + i);
             if (i % BLOCK_SIZE == 0) {
-                blocks[i / BLOCK_SIZE] = new NodeChange[Math.min(BLOCK_SIZE, changes.size() - i)];
+                blocks[i / BLOCK_SIZE] = new Bytes[Math.min(BLOCK_SIZE, size - i)];
             }
             blocks[i / BLOCK_SIZE][i % BLOCK_SIZE] = change;
         }
-        return new ChangeList(blocks, floor, floor + 1, changes.size());
+        return new ChangeList(blocks, floor, floor + 1, size);
+    }
+
+    /** Writes the changes after the floor. */
+    void write(WireWriter out) {
+        int from = (int) (floor + 1 - first);
+        out.i32(size - from);
+        for (int i = from; i < size; i++) {
+            out.raw(stored(i).array());
+        }
+    }
+
+    private Bytes stored(int index) {
+        return blocks[index / BLOCK_SIZE][index % BLOCK_SIZE];
     }
 
     /** Returns the version up to which changes have been deleted. Changes after it can be read. */
@@ -60,18 +77,18 @@ public final class ChangeList {
 
     /** Returns a list with this change appended. */
     public ChangeList plus(NodeChange change) {
-        requireNext(change, last());
+        requireNext(change.version(), last());
         int inLast = size % BLOCK_SIZE;
-        NodeChange[][] more = Arrays.copyOf(blocks, inLast == 0 ? blocks.length + 1 : blocks.length);
-        NodeChange[] block = inLast == 0 ? new NodeChange[1] : Arrays.copyOf(more[more.length - 1], inLast + 1);
-        block[inLast] = change;
+        Bytes[][] more = Arrays.copyOf(blocks, inLast == 0 ? blocks.length + 1 : blocks.length);
+        Bytes[] block = inLast == 0 ? new Bytes[1] : Arrays.copyOf(more[more.length - 1], inLast + 1);
+        block[inLast] = ChangeCodec.toStored(change);
         more[more.length - 1] = block;
         return new ChangeList(more, floor, first, size + 1);
     }
 
-    private static void requireNext(NodeChange change, long last) {
-        if (change.version() != last + 1) {
-            throw new IllegalArgumentException("change " + change.version() + " does not follow " + last);
+    private static void requireNext(long version, long last) {
+        if (version != last + 1) {
+            throw new IllegalArgumentException("change " + version + " does not follow " + last);
         }
     }
 
@@ -91,17 +108,23 @@ public final class ChangeList {
                 size - gone * BLOCK_SIZE);
     }
 
-    /** Returns up to {@code limit} changes after {@code version}, which must not be below the floor. */
+    /** Returns up to {@code limit} changes after {@code version}, which must not be below the floor. The list is immutable, and decodes them on access. */
     public List<NodeChange> since(long version, int limit) {
         if (version < floor) {
             throw new IllegalArgumentException("version " + version + " lies below the floor " + floor);
         }
         int from = (int) Math.min(size, version + 1 - first);
         int to = (int) Math.min(size, (long) from + limit);
-        List<NodeChange> found = new ArrayList<>(Math.max(0, to - from));
-        for (int i = from; i < to; i++) {
-            found.add(blocks[i / BLOCK_SIZE][i % BLOCK_SIZE]);
-        }
-        return found;
+        return new AbstractList<>() {
+            @Override
+            public NodeChange get(int index) {
+                return ChangeCodec.fromStored(stored(from + Objects.checkIndex(index, size())));
+            }
+
+            @Override
+            public int size() {
+                return Math.max(0, to - from);
+            }
+        };
     }
 }

@@ -378,7 +378,7 @@ public final class NodeTableState {
         formerIds.write(out);
         out.i64(changes.floor());
         ChangeCodec.writeHash(out, hash);
-        out.list(changes.since(changes.floor(), Integer.MAX_VALUE), ChangeCodec::writeChange);
+        changes.write(out);
     }
 
     /** Reads the whole state from a snapshot. */
@@ -391,7 +391,7 @@ public final class NodeTableState {
         state.formerIds = FormerIds.read(in);
         long floor = in.i64();
         state.hash = ChangeCodec.readHash(in);
-        state.changes = ChangeList.of(floor, in.list(Integer.MAX_VALUE, ChangeCodec::readChange));
+        state.changes = ChangeList.read(floor, in);
         return state;
     }
 

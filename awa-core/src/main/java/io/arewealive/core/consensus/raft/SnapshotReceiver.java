@@ -8,6 +8,8 @@ import java.util.Optional;
 /** Assembles a snapshot from its parts. All parts of a snapshot come from one sender, because two nodes may encode the same state differently. */
 final class SnapshotReceiver {
 
+    private static final long GROWTH = 128;
+
     private final Replica replica;
     private Optional<Partial> partial = Optional.empty();
 
@@ -74,7 +76,8 @@ final class SnapshotReceiver {
             if (chunk.offset() == received) {
                 int length = chunk.data().length();
                 if (data.length - received < length) {
-                    data = Arrays.copyOf(data, (int) Math.min(total, Math.max(2L * data.length, received + length)));
+                    // Large steps, because each copy may cost a full garbage collection.
+                    data = Arrays.copyOf(data, (int) Math.min(total, GROWTH * (received + length)));
                 }
                 System.arraycopy(chunk.data().array(), 0, data, received, length);
                 received += length;
@@ -82,11 +85,7 @@ final class SnapshotReceiver {
         }
 
         private boolean isComplete() {
-            if (received < total) {
-                return false;
-            }
-            data = data.length == total ? data : Arrays.copyOf(data, total);
-            return true;
+            return received == total;
         }
     }
 }

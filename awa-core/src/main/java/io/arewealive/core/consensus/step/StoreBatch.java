@@ -18,9 +18,9 @@ import java.util.List;
 public record StoreBatch(
         long lastApplied, long version, ChangeHash hash, long floor, List<NodeChange> changes, List<Event> events) {
 
-    /** Copies the lists. */
+    /** Copies the events. The changes must be immutable: a copy would decode them on the loop. */
     public StoreBatch {
-        changes = List.copyOf(changes);
+
         events = List.copyOf(events);
     }
 }

@@ -26,10 +26,10 @@ public record StoreImage(
         List<NodeChange> changes,
         List<Event> events) {
 
-    /** Copies the lists. */
+    /** Copies nodes and events. The changes must be immutable: a copy would decode them on the loop. */
     public StoreImage {
         nodes = List.copyOf(nodes);
-        changes = List.copyOf(changes);
+
         events = List.copyOf(events);
     }
 }

@@ -38,9 +38,12 @@ final class WriteTransaction {
 
     /** Applies the part of a batch that the database does not contain yet. Fails if it does not follow the content of the database. */
     void apply(StoreBatch batch) {
-        List<NodeChange> changes = batch.changes().stream()
-                .filter(change -> change.version() > totals.version())
-                .toList();
+        int known = 0;
+        while (known < batch.changes().size() && batch.changes().get(known).version() <= totals.version()) {
+            known++;
+        }
+        List<NodeChange> changes =
+                batch.changes().subList(known, batch.changes().size());
         if (batch.lastApplied() > totals.lastApplied()) {
             changes(changes);
             if (totals.version() != batch.version() || !totals.hash().equals(batch.hash())) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.arewealive.command.CommandId;
+import io.arewealive.core.base.wire.WireReader;
+import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.NodeChange;
 import io.arewealive.node.NodeChange.Action;
@@ -30,7 +32,7 @@ class ChangeListTest {
             one = one.plus(change);
         }
 
-        ChangeList other = ChangeList.of(FLOOR, changes.subList(0, size));
+        ChangeList other = read(changes.subList(0, size));
         assertEquals(FLOOR + size, other.last());
         assertEquals(changes.subList(0, size), other.since(FLOOR, Integer.MAX_VALUE));
 
@@ -49,13 +51,13 @@ class ChangeListTest {
         List<NodeChange> changes = new ArrayList<>(changes(5));
         changes.remove(2);
 
-        assertThrows(IllegalArgumentException.class, () -> ChangeList.of(FLOOR, changes));
+        assertThrows(IllegalArgumentException.class, () -> read(changes));
     }
 
     private static List<NodeChange> changes(int count) {
         List<NodeChange> changes = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
-            changes.add(new NodeChange(
+            changes.add(ChangeCodec.create(
                     FLOOR + i,
                     Action.DELETE,
                     new NodeId(new UUID(1, i)),
@@ -63,10 +65,16 @@ class ChangeListTest {
                     new CommandId(new UUID(2, i)),
                     Instant.EPOCH,
                     "test",
-                    0,
-                    ChangeHash.EMPTY,
                     ChangeHash.EMPTY));
         }
         return changes;
+    }
+
+    private static ChangeList read(List<NodeChange> changes) {
+        var out = new WireWriter()
+                .list(
+                        changes,
+                        (each, change) -> each.raw(ChangeCodec.toStored(change).array()));
+        return ChangeList.read(FLOOR, new WireReader(out.toBytes()));
     }
 }
