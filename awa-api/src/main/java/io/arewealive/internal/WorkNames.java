@@ -3,10 +3,12 @@ package io.arewealive.internal;
 import io.arewealive.failover.Failover;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** Checks the names of leaderships, jobs, drivers and locks. */
 public final class WorkNames {
     private static final int MAX_LOCK_BYTES = 255;
+    private static final Pattern LOCK = Pattern.compile("(?!-|\\.{1,2}$)[^/\\p{Z}\\p{Cc}\\p{Cs}]+");
 
     private WorkNames() {}
 
@@ -21,12 +23,16 @@ public final class WorkNames {
 
     /** The same for a lock, whose name often contains the key of an entity. */
     public static String requireOfLock(String name) {
-        if (!Objects.requireNonNull(name, "name").matches("(?!-|\\.{1,2}$)[^/\\p{Z}\\p{Cc}\\p{Cs}]+")
-                || name.getBytes(StandardCharsets.UTF_8).length > MAX_LOCK_BYTES) {
+        if (!isOfLock(Objects.requireNonNull(name, "name"))) {
             throw new IllegalArgumentException(
                     "\"" + name + "\" is not a valid name of a lock: use 1 to " + MAX_LOCK_BYTES
                             + " bytes without '/', spaces and control characters, not beginning with '-', and not '.' or '..'");
         }
         return name;
+    }
+
+    /** Returns whether a lock can have this name. */
+    public static boolean isOfLock(String name) {
+        return LOCK.matcher(name).matches() && name.getBytes(StandardCharsets.UTF_8).length <= MAX_LOCK_BYTES;
     }
 }

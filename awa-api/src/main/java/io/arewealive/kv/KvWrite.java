@@ -179,19 +179,23 @@ public sealed interface KvWrite {
                 throw new IllegalArgumentException(
                         writes.size() + " writes in a transaction; there must be 1 to " + MAX_WRITES);
             }
-            var subjects = new HashSet<String>();
+            var subjects = new HashSet<Object>();
+            boolean needsGrant = false;
             for (KvWrite write : writes) {
                 if (write instanceof All) {
                     throw new IllegalArgumentException(
                             "a transaction must not contain another one; combine their writes in one list");
                 }
-                if (!subjects.add(subject(write))) {
+                if (!subjects.add(
+                        write instanceof OfKey ofKey
+                                ? ofKey.key()
+                                : write instanceof OfLease ofLease ? ofLease.lease() : NEW_LEASE)) {
                     throw new IllegalArgumentException(
                             "two writes of a transaction concern " + subject(write) + "; only one may");
                 }
+                needsGrant |= write instanceof Put put && put.lease() == NEW_LEASE;
             }
-            if (writes.stream().noneMatch(Grant.class::isInstance)
-                    && writes.stream().anyMatch(write -> write instanceof Put put && put.lease() == NEW_LEASE)) {
+            if (needsGrant && !subjects.contains(NEW_LEASE)) {
                 throw new IllegalArgumentException("a value is bound to a new lease, but the transaction grants none");
             }
         }

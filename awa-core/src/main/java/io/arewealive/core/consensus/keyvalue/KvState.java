@@ -5,7 +5,6 @@ import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.core.consensus.AuthorCodec;
 import io.arewealive.core.consensus.CommandResult;
 import io.arewealive.core.consensus.CommandResult.Code;
-import io.arewealive.failover.Failover;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvChange.Cause;
 import io.arewealive.kv.KvEntry;
@@ -98,11 +97,21 @@ public final class KvState implements KvView {
                     Code.LEASE_GONE, totals.revision(), "a new lease is granted only by a write of many");
         }
         List<KvWrite> writes = write instanceof KvWrite.All all ? all.writes() : List.of(write);
-        return writes.stream()
-                .flatMap(each -> objection(each).stream())
-                .findFirst()
-                .or(() -> refuseExceededSize(writes, context))
-                .orElseGet(() -> execute(writes, context));
+        long maxGrowth = 0;
+        for (KvWrite each : writes) {
+            Optional<CommandResult> refusal = objection(each);
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+            maxGrowth += each instanceof KvWrite.Put put
+                    ? OVERHEAD + KvKeys.MAX_BYTES + put.value().size()
+                    : 0;
+        }
+        boolean fits =
+                totals.bytes() + maxGrowth <= context.maxBytes() && totals.ownBytes() + maxGrowth <= MAX_OWN_BYTES;
+        return fits
+                ? execute(writes, context)
+                : refuseExceededSize(writes, context).orElseGet(() -> execute(writes, context));
     }
 
     private CommandResult execute(List<KvWrite> writes, WriteContext context) {
@@ -282,16 +291,19 @@ public final class KvState implements KvView {
     }
 
     private void put(String key, KvValue value, long lease, WriteContext context) {
-        KvEntry before = keys.get(key);
+        long revision = totals.revision() + 1;
+        KvEntry before = keys.put(key, new KvEntry(key, value, revision, lease));
         unbind(key, before);
         Lease holder = leases.get(lease);
         if (holder != null) {
             holder.keys.add(key);
         }
-        long revision = totals.revision() + 1;
-        keys.put(key, new KvEntry(key, value, revision, lease));
         totals = totals.withChange(
-                key, before == null ? 1 : 0, size(key, value) - (before == null ? 0 : size(key, before.value())));
+                key,
+                before == null ? 1 : 0,
+                before == null
+                        ? size(key, value)
+                        : value.size() - before.value().size());
         context.changes()
                 .accept(new KvChange(
                         revision,
@@ -377,9 +389,9 @@ public final class KvState implements KvView {
         return findBound(number, KvKeys.OWN + LEADERSHIPS).isPresent();
     }
 
-    /** Returns the name of the lock that is bound to a lease. */
+    /** Returns the name of the lock that is bound to a lease. An operator may have written an invalid one. */
     public Optional<String> findLock(long number) {
-        return findBound(number, KvKeys.OWN + LOCKS).filter(Failover::isName);
+        return findBound(number, KvKeys.OWN + LOCKS);
     }
 
     private Optional<String> findBound(long number, String prefix) {

@@ -1,5 +1,6 @@
 package io.arewealive.core.runtime.publish;
 
+import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvChanges;
 import io.arewealive.kv.KvKeys;
@@ -35,41 +36,55 @@ public final class KeyHistory {
     private boolean closed;
     private volatile Runnable ownKeyListener = () -> {};
 
-    /** Sets a callback for changes of AWA's own keys. Called on the thread of the loop; must return immediately. */
+    /**
+     * Sets a callback for changes of AWA's own keys other than locks, to which no rule reacts. It is also called after many other changes, so that
+     * its reader does not fall behind. Called on the thread of the loop; must return immediately.
+     */
     public void setOwnKeyListener(Runnable call) {
         ownKeyListener = call;
     }
 
     /** Adds the changes of one transaction, so that no reader sees only a part of them. */
     public void addAll(List<KvChange> changes) {
+        boolean isRelevant = false;
         lock.lock();
         try {
-            changes.forEach(this::add);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Adds a change. */
-    public void add(KvChange change) {
-        lock.lock();
-        try {
-            if (change.revision() != last + 1) {
-                discardThrough(last);
-                floor = change.revision() - 1;
-            }
-            last = change.revision();
-            buffer[indexOf(last)] = change;
-            bytes += size(change);
-            while (last - floor > MAX_CHANGES - 1 || (bytes > MAX_BYTES && last - floor > 1)) {
-                discardThrough(floor + 1);
+            for (KvChange change : changes) {
+                append(change);
+                isRelevant |= isRelevant(change);
             }
             signalWaiters();
         } finally {
             lock.unlock();
         }
-        if (KvKeys.isOwn(change.key())) {
+        if (isRelevant) {
             ownKeyListener.run();
+        }
+    }
+
+    /** Adds a change. */
+    public void add(KvChange change) {
+        addAll(List.of(change));
+    }
+
+    private static boolean isRelevant(KvChange change) {
+        String key = change.key();
+        return change.revision() % (MAX_CHANGES / 4) == 0
+                || (KvKeys.isOwn(key)
+                        && !key.startsWith(KvKeys.OWN + KvState.LOCKS)
+                        && !key.startsWith(KvKeys.OWN + KvState.LOCK_ENDS));
+    }
+
+    private void append(KvChange change) {
+        if (change.revision() != last + 1) {
+            discardThrough(last);
+            floor = change.revision() - 1;
+        }
+        last = change.revision();
+        buffer[indexOf(last)] = change;
+        bytes += size(change);
+        while (last - floor > MAX_CHANGES - 1 || (bytes > MAX_BYTES && last - floor > 1)) {
+            discardThrough(floor + 1);
         }
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Locks end on time while the clocks agree, and never early. Node 1 is the first Raft leader. */
 class LockExpiryTest {
 
-    private static final String KEY = "awa/lock/report";
+    private static final String KEY = "awa/lock/report:42";
     private static final Duration TIME = Duration.ofSeconds(60);
     private static final Duration SETTLING = Duration.ofSeconds(10);
     private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
@@ -37,6 +37,18 @@ class LockExpiryTest {
             cluster.settle(SETTLING, IntStream.rangeClosed(1, number).toArray());
         }
         cluster.run(Duration.ofSeconds(12));
+    }
+
+    @Test
+    void lockThatIsReleasedAtOnceStoresNoEnd() {
+        var write = new KvWrite.All(
+                List.of(new KvWrite.Grant(TIME), new KvWrite.Set(KEY, KvValue.of("n2"), KvWrite.NEW_LEASE)));
+        var locked = cluster.writeAndWait(1, write).orElseThrow();
+
+        var released =
+                cluster.writeAndWait(1, new KvWrite.Revoke(locked.lease())).orElseThrow();
+
+        assertEquals(locked.number() + 1, released.number());
     }
 
     @Test

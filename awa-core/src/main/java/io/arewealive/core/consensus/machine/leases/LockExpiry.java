@@ -7,9 +7,11 @@ import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Now;
+import io.arewealive.internal.WorkNames;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,6 +39,9 @@ final class LockExpiry {
     private static final long ROUNDING_MILLIS = 3;
 
     private static final int MAX_PER_STEP = 500;
+
+    /** A lock that is released within this time needs no log entry for its end. */
+    private static final long STORE_DELAY_NANOS = Duration.ofMillis(50).toNanos();
 
     /**
      * A lock, and when this node learned of its grant or latest renewal.
@@ -106,7 +111,7 @@ final class LockExpiry {
     private void follow(KnownLock lock) {
         locks.put(lock.term().lease(), lock);
         if (context.isLeader()) {
-            checks.add(new Check(context.nanos(), lock));
+            checks.add(new Check(lock.learned().nanos() + STORE_DELAY_NANOS, lock));
         }
     }
 
@@ -114,7 +119,8 @@ final class LockExpiry {
     void tick() {
         for (int i = 0; i < MAX_PER_STEP && deadlineNanos() <= context.nanos(); i++) {
             KnownLock lock = checks.remove().lock();
-            Optional<String> name = context.state().kv().findLock(lock.term().lease());
+            Optional<String> name =
+                    context.state().kv().findLock(lock.term().lease()).filter(WorkNames::isOfLock);
             if (name.isPresent() && isCurrent(lock)) {
                 long waitMillis = ClockRange.of(context)
                         .filter(clocks -> context.member().isCaughtUp())
