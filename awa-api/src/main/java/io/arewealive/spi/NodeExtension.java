@@ -28,9 +28,17 @@ public interface NodeExtension {
     }
 
     /**
-     * Opens the interface. Called on the starting thread, before {@code start()} returns.
+     * Opens the interface. Called on the starting thread, before {@code start()} returns, unless it {@link #canOpenLate}.
      *
      * @return closes the interface and releases all its resources; closing is idempotent
      */
     AutoCloseable open(ExtensionContext context);
+
+    /**
+     * Returns whether {@link #open} may wait for an {@link ApplicationStart}; false by default. It must then have no reason to prevent the start,
+     * such as a port that is in use.
+     */
+    default boolean canOpenLate() {
+        return false;
+    }
 }

@@ -20,6 +20,11 @@ public final class JmxExtension implements NodeExtension {
         return "jmx";
     }
 
+    @Override
+    public boolean canOpenLate() {
+        return true;
+    }
+
     /**
      * Registers the MBeans.
      *

@@ -16,6 +16,7 @@ import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.face.FaceContext;
 import io.arewealive.face.ServerTls;
 import io.arewealive.show.FailureText;
+import io.arewealive.spi.ApplicationStart;
 import io.arewealive.spi.ExtensionContext;
 import io.arewealive.spi.NodeExtension;
 import io.arewealive.status.Problem;
@@ -102,9 +103,23 @@ final class ManagementInterfaces implements AutoCloseable {
         for (NodeExtension extension : Extensions.load()) {
             var context = new Context(Extensions.typeOf(extension), awa, config, plan, tls, statusAssembler, threads);
             contexts.put(extension, context);
-            if (config.isEnabled(extension)) {
-                open(extension, context);
-            }
+            plan.resource(ApplicationStart.class)
+                    .filter(start -> extension.canOpenLate())
+                    .ifPresentOrElse(start -> openAfter(start, extension), () -> openIfEnabled(extension));
+        }
+    }
+
+    private void openAfter(ApplicationStart start, NodeExtension extension) {
+        Thread thread = threads.single("awa-open-" + threads.node(), () -> openIfEnabled(extension));
+        var unused = start.completion()
+                .thenRun(threads.reportingFailures("the opening of " + extension.name(), thread::start));
+    }
+
+    /** The node may have been closed or reconfigured meanwhile. */
+    private synchronized void openIfEnabled(NodeExtension extension) {
+        Context context = contexts.get(extension);
+        if (context != null && context.config().isEnabled(extension) && !opened.containsKey(extension)) {
+            open(extension, context);
         }
     }
 

@@ -89,8 +89,8 @@ public final class Beans implements AutoCloseable {
     }
 
     private synchronized void updateUnlessClosed() {
-        if (!closed
-                && !nodeBeans.isCurrent()) { // names change only with the table, and reading them assembles a status
+        // Names change only with the table, and reading them assembles a status.
+        if (!closed && !nodeBeans.isCurrent()) {
             tryUpdate();
         }
     }
@@ -102,7 +102,7 @@ public final class Beans implements AutoCloseable {
             if (closed) {
                 return;
             }
-            tryUpdate();
+            updateUnlessClosed();
             source = names.of(ofCluster ? "Cluster" : "Events");
         }
         eventPolls.signalEvent();

@@ -60,7 +60,7 @@ class ActuatorConfiguration {
         @Bean
         MeterBinder awaMetrics(ObjectProvider<Awa> awa, ObjectProvider<TaskLifecycle> tasks) {
             return new AwaMetrics(
-                    SingletonSupplier.of(awa::getObject),
+                    new RecentStatus(SingletonSupplier.of(awa::getObject)),
                     () -> tasks.getObject().jobNames());
         }
     }

@@ -1,6 +1,8 @@
 package io.arewealive.spring;
 
 import io.arewealive.Awa;
+import io.arewealive.spi.ApplicationStart;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -23,6 +25,8 @@ public final class AwaAutoConfiguration {
 
     private static final String NODE_BEAN = "awa";
 
+    private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+
     AwaAutoConfiguration() {}
 
     @Bean(NODE_BEAN)
@@ -39,14 +43,14 @@ public final class AwaAutoConfiguration {
             beans.registerDependentBean(dataSource, NODE_BEAN);
         }
         return new NodeSetup(environment, dataSources)
-                .start(Launch.current(), customizers.orderedStream().toList());
+                .start(Launch.current(), customizers.orderedStream().toList(), new ApplicationStart(started));
     }
 
     @Bean
     @Conditional(IfEnabled.class)
     TaskLifecycle awaTaskLifecycle(
             Awa awa, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
-        return new TaskLifecycle(awa, beans, environment);
+        return new TaskLifecycle(awa, beans, environment, () -> started.complete(true));
     }
 
     @Bean

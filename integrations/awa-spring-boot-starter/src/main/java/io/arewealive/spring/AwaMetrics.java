@@ -1,6 +1,5 @@
 package io.arewealive.spring;
 
-import io.arewealive.Awa;
 import io.arewealive.failover.JobState;
 import io.arewealive.show.Words;
 import io.arewealive.status.ClusterStatus;
@@ -18,10 +17,10 @@ import java.util.function.ToLongFunction;
 /**
  * Publishes the status of the node as gauges.
  *
- * @param awa looked up late, because the {@code DataSource} of the node may itself depend on the registry
+ * @param recent looks the node up late, because the {@code DataSource} of the node may itself depend on the registry
  * @param jobNames the names of the annotated jobs
  */
-record AwaMetrics(Supplier<Awa> awa, Supplier<List<String>> jobNames) implements MeterBinder {
+record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -49,7 +48,7 @@ record AwaMetrics(Supplier<Awa> awa, Supplier<List<String>> jobNames) implements
         }
         jobNames.get()
                 .forEach(name -> Gauge.builder("awa.job.last.success.timestamp", () -> lastSuccess(name))
-                        .tags("cluster", awa.get().status().cluster(), "name", name)
+                        .tags("cluster", recent.get().cluster(), "name", name)
                         .baseUnit("seconds")
                         .description("When the last successful run of a job ended")
                         .register(registry));
@@ -63,23 +62,27 @@ record AwaMetrics(Supplier<Awa> awa, Supplier<List<String>> jobNames) implements
                     .tag("severity", severity.word())
                     .register(registry);
         }
-        var counts = new ProblemCounts(awa);
+
         for (ProblemCode code : ProblemCode.values()) {
-            Gauge.builder("awa.problem", () -> counts.of(code))
-                    .tags("cluster", awa.get().status().cluster(), "code", code.word())
-                    .description("Problems with this code in the status of this node")
+            gauge(
+                            "awa.problem",
+                            "Problems with this code in the status of this node",
+                            status -> status.problems().stream()
+                                    .filter(problem -> problem.code() == code)
+                                    .count())
+                    .tag("code", code.word())
                     .register(registry);
         }
     }
 
     private Gauge.Builder<?> gauge(String name, String description, ToLongFunction<ClusterStatus> value) {
-        return Gauge.builder(name, () -> value.applyAsLong(awa.get().status()))
-                .tag("cluster", awa.get().status().cluster())
+        return Gauge.builder(name, () -> value.applyAsLong(recent.get()))
+                .tag("cluster", recent.get().cluster())
                 .description(description);
     }
 
     private double lastSuccess(String name) {
-        return awa.get().status().jobs().stream()
+        return recent.get().jobs().stream()
                 .filter(job -> job.name().equals(name))
                 .flatMap(job -> job.lastSuccess().stream())
                 .mapToDouble(time -> time.toEpochMilli() / 1e3)

@@ -5,6 +5,7 @@ import io.arewealive.AwaBuilder;
 import io.arewealive.StartException;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
+import io.arewealive.spi.ApplicationStart;
 import io.arewealive.status.RemedyStyle;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class NodeSetup {
         settings.remove(IfEnabled.PROPERTY);
     }
 
-    Awa start(Launch launch, List<AwaBuilderCustomizer> customizers) {
+    Awa start(Launch launch, List<AwaBuilderCustomizer> customizers, ApplicationStart application) {
         if (launch == Launch.TRAINING) {
             settings.clear();
             return builder(launch).start();
@@ -48,6 +49,9 @@ final class NodeSetup {
         // A customizer may rely on the database.
         AwaBuilder builder =
                 builder(launch == Launch.TEST_CONTEXT && !customizers.isEmpty() ? Launch.TEST_CODE : launch);
+        if (launch == Launch.APPLICATION) {
+            builder.resource(ApplicationStart.class, application);
+        }
         customizers.forEach(customizer -> customizer.customize(builder));
         try {
             return builder.start();

@@ -23,11 +23,14 @@ final class TaskLifecycle
     private final Awa awa;
     private final ConfigurableListableBeanFactory beans;
     private final ConfigurableEnvironment environment;
+    private final Runnable onStart;
     private boolean ready;
     private boolean running;
     private volatile Optional<ActiveTasks> active = Optional.empty();
 
-    TaskLifecycle(Awa awa, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
+    TaskLifecycle(
+            Awa awa, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment, Runnable onStart) {
+        this.onStart = onStart;
         this.awa = awa;
         this.beans = beans;
         this.environment = environment;
@@ -65,6 +68,7 @@ final class TaskLifecycle
     @Override
     public synchronized void start() {
         running = true;
+        onStart.run();
         activateIfReady();
     }
 

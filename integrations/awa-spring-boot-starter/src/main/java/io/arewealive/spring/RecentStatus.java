@@ -1,0 +1,33 @@
+package io.arewealive.spring;
+
+import io.arewealive.Awa;
+import io.arewealive.status.ClusterStatus;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Lets all gauges of one scrape share one status. Thread-safe. */
+final class RecentStatus implements Supplier<ClusterStatus> {
+
+    private static final long MAX_AGE_NANOS = Duration.ofMillis(100).toNanos();
+
+    private final Supplier<Awa> awa;
+    private @Nullable ClusterStatus status;
+    private long readNanos;
+
+    RecentStatus(Supplier<Awa> awa) {
+        this.awa = awa;
+    }
+
+    @Override
+    public ClusterStatus get() {
+        Awa node = awa.get(); // may wait for the creation of beans
+        synchronized (this) {
+            if (status == null || System.nanoTime() - readNanos >= MAX_AGE_NANOS) {
+                status = node.status();
+                readNanos = System.nanoTime();
+            }
+            return status;
+        }
+    }
+}
