@@ -3,9 +3,9 @@ package io.arewealive.internal;
 import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The last runs of a job.
@@ -30,11 +30,13 @@ public record RunHistory(List<RunStatus> runs, Optional<Instant> lastSuccess) {
         Optional<Instant> success = run.outcome() == RunState.DONE
                 ? Optional.of(run.began().plusMillis(run.durationMillis().orElse(0)))
                 : lastSuccess;
-        return new RunHistory(Stream.concat(Stream.of(run), runs.stream()).toList(), success).limitedTo(MAX_RUNS);
+        List<RunStatus> all = new ArrayList<>(runs);
+        all.add(0, run);
+        return new RunHistory(all, success).limitedTo(MAX_RUNS);
     }
 
     /** Returns a copy with at most this number of runs. */
     public RunHistory limitedTo(int count) {
-        return new RunHistory(runs.stream().limit(count).toList(), lastSuccess);
+        return runs.size() <= count ? this : new RunHistory(runs.subList(0, count), lastSuccess);
     }
 }

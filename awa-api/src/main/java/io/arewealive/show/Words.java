@@ -20,10 +20,13 @@ public final class Words {
      * @throws IllegalArgumentException if there is none; the message lists all words
      */
     public static <E extends Enum<E>> E parse(Class<E> type, String what, String word) {
-        return Arrays.stream(type.getEnumConstants())
-                .filter(constant -> of(constant).equalsIgnoreCase(word))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(what + " \"" + word + "\" must be one of "
-                        + Arrays.stream(type.getEnumConstants()).map(Words::of).collect(Collectors.joining(", "))));
+        E[] constants = type.getEnumConstants();
+        for (E constant : constants) {
+            if (constant.name().replace('_', '-').equalsIgnoreCase(word)) {
+                return constant;
+            }
+        }
+        throw new IllegalArgumentException(what + " \"" + word + "\" must be one of "
+                + Arrays.stream(constants).map(Words::of).collect(Collectors.joining(", ")));
     }
 }

@@ -83,7 +83,12 @@ public final class RecordBuilder {
 
     /** Adds a time. */
     public RecordBuilder put(String name, Instant value) {
-        return put(name, value.toString());
+        return put(name, IsoTimes.format(value));
+    }
+
+    /** Adds a time, if there is one. */
+    public RecordBuilder putTime(String name, Optional<Instant> value) {
+        return put(name, value.map(IsoTimes::format));
     }
 
     /** Adds a duration. */

@@ -97,12 +97,12 @@ public final class RecordFields {
 
     /** Returns a time. */
     public Instant time(String name) {
-        return Instant.parse(text(name));
+        return IsoTimes.parse(text(name));
     }
 
     /** Returns a time, if it exists. */
     public Optional<Instant> findTime(String name) {
-        return findText(name).map(Instant::parse);
+        return findText(name).map(IsoTimes::parse);
     }
 
     /** Returns a duration. */

@@ -6,7 +6,11 @@ final class NodeThread extends Thread {
     private final Threads owner;
 
     NodeThread(Threads owner, String name, Runnable work) {
-        super(work, name);
+        this(owner, name, work, true);
+    }
+
+    NodeThread(Threads owner, String name, Runnable work, boolean inheritsThreadLocals) {
+        super(null, work, name, 0, inheritsThreadLocals);
         this.owner = owner;
         setDaemon(true);
     }

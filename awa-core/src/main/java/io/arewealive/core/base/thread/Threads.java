@@ -137,6 +137,11 @@ public final class Threads implements AutoCloseable {
         };
     }
 
+    /** Wraps work so that it is restarted like that of a {@linkplain #restarting restarting thread}. */
+    public Runnable restarted(String what, Runnable work) {
+        return () -> runWithRestarts(what, work);
+    }
+
     private void runWithRestarts(String what, Runnable work) {
         long pause = INITIAL_RETRY_MILLIS;
         while (true) {

@@ -29,10 +29,10 @@ public final class JobRecords {
             (job, fields) -> fields.put("schedule", job.definition().schedule())
                     .putIfSet("skipsMissed", !job.definition().catchesUp())
                     .put("timeLimit", job.definition().timeLimitMillis())
-                    .put("since", job.since().map(Instant::toString))
+                    .putTime("since", job.since())
                     .put("nodes", job.nodes().stream().map(NodeId::toString).toList())
                     .putIfSet("paused", job.isPaused())
-                    .put("requested", job.requested().map(Instant::toString))
+                    .putTime("requested", job.requested())
                     .putIfSet("alert", job.alert()),
             fields -> new StoredJob(
                     new JobDefinition(
@@ -82,14 +82,14 @@ public final class JobRecords {
                 .put("due", run.due())
                 .put("state", run.state())
                 .put("began", run.began())
-                .put("ended", run.ended().map(Instant::toString))
+                .putTime("ended", run.ended())
                 .put("message", run.message())
                 .putIfSet("leased", run.isLeased())
                 .put("attempt", unless(1, run.attempt().number()))
                 .put("retries", unless(0, run.attempt().retries()))
-                .put("repeatAt", run.attempt().repeatAt().map(Instant::toString))
-                .put("alerted", run.alerted().map(Instant::toString))
-                .put("lastSuccess", run.earlier().lastSuccess().map(Instant::toString));
+                .putTime("repeatAt", run.attempt().repeatAt())
+                .putTime("alerted", run.alerted())
+                .putTime("lastSuccess", run.earlier().lastSuccess());
         if (!run.earlier().runs().isEmpty()) {
             fields.putObjects("earlier", run.earlier().runs(), JobRecords::writeEarlier);
         }

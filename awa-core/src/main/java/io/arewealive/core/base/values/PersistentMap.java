@@ -1,0 +1,268 @@
+package io.arewealive.core.base.values;
+
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable sorted map whose changed copies share most of their memory with it. Unlike the persistent maps of libraries, it uses that to find
+ * the differences between two versions without visiting all entries.
+ *
+ * @param <V> the values, which are compared by identity when looking for differences
+ */
+@SuppressWarnings("JdkObsolete") // its readers need no more than a SortedMap
+public final class PersistentMap<V> extends AbstractMap<String, V> implements SortedMap<String, V> {
+
+    private static final int MAX_CHUNK = 64;
+
+    /** Consecutive entries. No chunk is empty, and none is modified. */
+    private final List<List<Entry<String, V>>> chunks;
+
+    private final int size;
+
+    private PersistentMap(List<List<Entry<String, V>>> chunks, int size) {
+        this.chunks = chunks;
+        this.size = size;
+    }
+
+    /** Returns a map without entries. */
+    public static <V> PersistentMap<V> empty() {
+        return new PersistentMap<>(new ArrayList<>(), 0);
+    }
+
+    /**
+     * Returns a copy in which these keys have new values; this map if there are no keys.
+     *
+     * @param values returns the value of a key; empty to remove it
+     */
+    public PersistentMap<V> with(Collection<String> keys, Function<String, Optional<V>> values) {
+        if (keys.isEmpty()) {
+            return this;
+        }
+        List<List<Entry<String, V>>> copy = new ArrayList<>(chunks);
+        int count = size;
+        for (String key : keys) {
+            count += change(copy, key, values.apply(key));
+        }
+        return new PersistentMap<>(copy, count);
+    }
+
+    /** Replaces the chunk of a key, and returns by how many entries it has grown. */
+    private static <V> int change(List<List<Entry<String, V>>> chunks, String key, Optional<V> value) {
+        if (chunks.isEmpty()) {
+            chunks.add(new ArrayList<>());
+        }
+        int number = chunkOf(chunks, key);
+        List<Entry<String, V>> chunk = new ArrayList<>(chunks.get(number));
+        int index = ceiling(chunk, key);
+        if (index < chunk.size() && chunk.get(index).getKey().equals(key)) {
+            chunk.remove(index);
+        }
+        if (value.isPresent()) {
+            chunk.add(index, Map.entry(key, value.get()));
+        }
+        int growth = chunk.size() - chunks.set(number, chunk).size();
+        if (chunk.isEmpty()) {
+            chunks.remove(number);
+        } else if (chunk.size() > MAX_CHUNK) {
+            List<Entry<String, V>> half = chunk.subList(MAX_CHUNK / 2, chunk.size());
+            chunks.add(number + 1, new ArrayList<>(half));
+            half.clear();
+        }
+        return growth;
+    }
+
+    /** Returns the keys that only one of the maps has, or that have another object as their value, in ascending order. */
+    @SuppressWarnings("ReferenceEquality") // shared parts are recognized by their identity
+    public List<String> differences(PersistentMap<V> other) {
+        List<String> keys = new ArrayList<>();
+        var own = new Cursor<>(chunks);
+        var others = new Cursor<>(other.chunks);
+        while (this != other && (own.hasNext() || others.hasNext())) {
+            if (!own.hasNext() || !others.hasNext()) {
+                keys.add((own.hasNext() ? own : others).next().getKey());
+            } else if (own.chunk() == others.chunk()) {
+                own.skipChunk();
+                others.skipChunk();
+            } else {
+                String key = own.key();
+                int order = key == others.key() ? 0 : key.compareTo(others.key());
+                if (order != 0) {
+                    keys.add((order < 0 ? own : others).next().getKey());
+                } else if (own.next().getValue() != others.next().getValue()) {
+                    keys.add(key);
+                }
+            }
+        }
+        return keys;
+    }
+
+    @Override
+    public @Nullable V get(@Nullable Object key) {
+        if (size == 0 || !(key instanceof String text)) {
+            return null;
+        }
+        List<Entry<String, V>> chunk = chunks.get(chunkOf(chunks, text));
+        int index = ceiling(chunk, text);
+        return index < chunk.size() && chunk.get(index).getKey().equals(text)
+                ? chunk.get(index).getValue()
+                : null;
+    }
+
+    @Override
+    public boolean containsKey(@Nullable Object key) {
+        return get(key) != null;
+    }
+
+    /** Returns the number of the chunk to which a key belongs. */
+    private static <V> int chunkOf(List<List<Entry<String, V>>> chunks, String key) {
+        int low = 0;
+        int high = chunks.size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (chunks.get(middle).get(0).getKey().compareTo(key) <= 0) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** Returns the number of entries with smaller keys. */
+    private static <V> int ceiling(List<Entry<String, V>> chunk, String key) {
+        int low = 0;
+        int high = chunk.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (chunk.get(middle).getKey().compareTo(key) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    @Override
+    public PersistentMap<V> subMap(String from, String to) {
+        List<List<Entry<String, V>>> part = new ArrayList<>();
+        int count = 0;
+        int first = chunkOf(chunks, from);
+        int last = size == 0 ? -1 : chunkOf(chunks, to);
+        for (int number = first; number <= last; number++) {
+            List<Entry<String, V>> chunk = chunks.get(number);
+            int begin = number == first ? ceiling(chunk, from) : 0;
+            int end = number == last ? ceiling(chunk, to) : chunk.size();
+            if (begin < end) {
+                part.add(end - begin == chunk.size() ? chunk : new ArrayList<>(chunk.subList(begin, end)));
+                count += end - begin;
+            }
+        }
+        return new PersistentMap<>(part, count);
+    }
+
+    @Override
+    public PersistentMap<V> headMap(String to) {
+        return subMap("", to);
+    }
+
+    @Override
+    public PersistentMap<V> tailMap(String from) {
+        return size == 0 ? this : subMap(from, lastKey() + Character.MIN_VALUE);
+    }
+
+    /** Returns the entries whose keys begin with this text, which must end with an ASCII character. */
+    public PersistentMap<V> withPrefix(String prefix) {
+        char[] end = prefix.toCharArray();
+        end[end.length - 1]++;
+        return subMap(prefix, new String(end));
+    }
+
+    @Override
+    public String firstKey() {
+        return new Cursor<>(chunks).next().getKey();
+    }
+
+    @Override
+    public String lastKey() {
+        if (size == 0) {
+            throw new NoSuchElementException();
+        }
+        List<Entry<String, V>> last = chunks.get(chunks.size() - 1);
+        return last.get(last.size() - 1).getKey();
+    }
+
+    @Override
+    public @Nullable Comparator<? super String> comparator() {
+        return null;
+    }
+
+    @Override
+    public Set<Entry<String, V>> entrySet() {
+        return new AbstractSet<>() {
+            @Override
+            public Iterator<Entry<String, V>> iterator() {
+                return new Cursor<>(chunks);
+            }
+
+            @Override
+            public int size() {
+                return size;
+            }
+        };
+    }
+
+    private static final class Cursor<V> implements Iterator<Entry<String, V>> {
+
+        private final List<List<Entry<String, V>>> chunks;
+        private int number;
+        private int index;
+
+        Cursor(List<List<Entry<String, V>>> chunks) {
+            this.chunks = chunks;
+        }
+
+        List<Entry<String, V>> chunk() {
+            return chunks.get(number);
+        }
+
+        String key() {
+            return chunk().get(index).getKey();
+        }
+
+        void skipChunk() {
+            number++;
+            index = 0;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return number < chunks.size();
+        }
+
+        @Override
+        public Entry<String, V> next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException();
+            }
+            List<Entry<String, V>> chunk = chunk();
+            Entry<String, V> entry = chunk.get(index++);
+            if (index == chunk.size()) {
+                skipChunk();
+            }
+            return entry;
+        }
+    }
+}
