@@ -732,6 +732,7 @@
                   <exclude>io.arewealive.snmp.trap</exclude>
                   <exclude>io.arewealive.snmp.tree</exclude>
                   <!-- These have default values, which japicmp does not see. -->
+                  <exclude>io.arewealive.spring.WhileLeader#balancingGroup()</exclude>
                   <exclude>io.arewealive.spring.ClusterScheduled#lease()</exclude>
                   <exclude>io.arewealive.spring.ClusterScheduled#fixedRate()</exclude>
                   <exclude>io.arewealive.spring.ClusterScheduled#fixedDelay()</exclude>

@@ -15,6 +15,8 @@ open module io.arewealive.core {
     requires static org.hsqldb;
     requires static org.jspecify;
 
+    exports io.arewealive.core.base.values to
+            io.arewealive.test;
     exports io.arewealive.core.consensus to
             io.arewealive.test;
     exports io.arewealive.core.consensus.keyvalue to

@@ -2,7 +2,9 @@ package io.arewealive.core.node;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.core.failover.jobs.JobEntries;
 import io.arewealive.core.failover.jobs.JobProblems;
+import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.jobs.JobSection;
 import io.arewealive.core.failover.leadership.LeadershipView;
 import io.arewealive.core.failover.leadership.MajorityClock;
@@ -59,6 +61,11 @@ final class StatusAssembler {
     private volatile Supplier<List<DriverStatus>> drivers = List::of;
     private volatile Supplier<Map<String, String>> scheduleConflicts = Map::of;
     private volatile AssembledStatus last = new AssembledStatus(null, List.of(), null);
+
+    private volatile @Nullable Leaderships lastLeaderships;
+
+    /** The rows of the leaderships and their sources. Predicting their successors takes longer than the rest of a status. */
+    private record Leaderships(RecordSnapshot records, ClusterStatus status, List<LeadershipStatus> rows) {}
 
     /** A status before and after the additions. As long as nothing changes, the same object is returned. */
     private record AssembledStatus(
@@ -192,9 +199,18 @@ final class StatusAssembler {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // as above
     private List<LeadershipStatus> leaderships(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
-        List<LeadershipStatus> leaderships = ColocatedPackages.next(
-                now, LeadershipView.of(now, status.quorum()).withNext(status));
+        Leaderships known = lastLeaderships;
+        if (known == null || known.records() != now || known.status() != status) {
+            known = new Leaderships(
+                    now,
+                    status,
+                    ColocatedPackages.next(
+                            now, LeadershipView.of(now, status.quorum()).withNext(status)));
+            lastLeaderships = known;
+        }
+        List<LeadershipStatus> leaderships = known.rows();
         added.addAll(VacantLeaderships.problems(status, leaderships, PackageSection::isOfPackage, wording(status)));
         return leaderships;
     }
@@ -206,7 +222,11 @@ final class StatusAssembler {
     }
 
     private JobSection jobs(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
-        JobSection jobs = JobSection.of(now, status, wall.get().plusMillis(MajorityClock.offsetMillis(status)));
+        JobSection jobs = JobRecords.existIn(now)
+                ? JobSection.of(
+                        JobEntries.snapshot(now, status, status.quorum()),
+                        wall.get().plusMillis(MajorityClock.offsetMillis(status)))
+                : JobSection.EMPTY;
         added.addAll(JobProblems.of(jobs.jobs(), now, scheduleConflicts.get(), wording(status)));
         return jobs;
     }

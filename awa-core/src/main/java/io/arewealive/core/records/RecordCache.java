@@ -1,14 +1,18 @@
 package io.arewealive.core.records;
 
-import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.base.values.PersistentMap;
+import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.records.RecordSnapshot.Replaced;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvEntry;
+import io.arewealive.kv.KvKeys;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Queue;
 
 /**
  * Follows the replicated records by the changes of the store. They are read once and then updated with every change. The cache is complete
@@ -17,11 +21,17 @@ import java.util.TreeMap;
 public final class RecordCache {
 
     private static final int MAX_REPLACED = 1_000;
+    private static final String LEADERSHIPS = KvKeys.OWN + KvState.LEADERSHIPS;
 
-    private final TreeMap<String, KvEntry> entries = new TreeMap<>();
-    private final Map<String, Replaced> replaced = new BoundedMap<>(MAX_REPLACED);
+    /** The changes since the last snapshot; empty for a deleted key. */
+    private Map<String, Optional<KvEntry>> changes = new HashMap<>();
+
+    /** The keys of {@link #replaced}, the oldest first. */
+    private final Queue<String> replacedKeys = new ArrayDeque<>();
+
+    private PersistentMap<KvEntry> entries = PersistentMap.empty();
+    private PersistentMap<Replaced> replaced = PersistentMap.empty();
     private Optional<RecordSnapshot> last = Optional.empty();
-    private boolean isReusable;
     private long revision;
     private long completeRevision;
 
@@ -33,29 +43,37 @@ public final class RecordCache {
      * @param upTo the revision of the store after the last entry was read
      */
     public void begin(Collection<KvEntry> all, long from, long upTo) {
-        entries.clear();
-        replaced.clear();
-        all.forEach(entry -> entries.put(entry.key(), entry));
+        entries = PersistentMap.empty();
+        replaced = PersistentMap.empty();
+        replacedKeys.clear();
+        changes.clear();
+        all.forEach(entry -> changes.put(entry.key(), Optional.of(entry)));
         revision = from;
         completeRevision = upTo;
         last = Optional.empty();
-        isReusable = false;
     }
 
     /** Applies a change of a key below {@code awa/}. */
     public void changed(KvChange change) {
-        KvEntry former = change.value()
-                .map(value ->
-                        entries.put(change.key(), new KvEntry(change.key(), value, change.revision(), change.lease())))
-                .orElse(null);
-        if (change.value().isEmpty()) {
-            former = entries.remove(change.key());
+        String key = change.key();
+        if (key.startsWith(LEADERSHIPS)) {
+            changes.getOrDefault(key, Optional.ofNullable(entries.get(key)))
+                    .filter(former ->
+                            former.lease() != 0 && (change.value().isEmpty() || former.lease() != change.lease()))
+                    .ifPresent(former -> remember(key, new Replaced(former, change)));
         }
-        if (former != null && former.lease() != 0 && (change.value().isEmpty() || former.lease() != change.lease())) {
-            replaced.put(change.key(), new Replaced(former, change));
-        }
-        isReusable = false;
+        changes.put(key, change.value().map(value -> new KvEntry(key, value, change.revision(), change.lease())));
         reached(change.revision());
+    }
+
+    private void remember(String key, Replaced former) {
+        if (!replaced.containsKey(key)) {
+            replacedKeys.add(key);
+        }
+        replaced = replaced.with(List.of(key), same -> Optional.of(former));
+        if (replacedKeys.size() > MAX_REPLACED) {
+            replaced = replaced.with(List.of(replacedKeys.remove()), oldest -> Optional.empty());
+        }
     }
 
     /** Records that all changes up to this revision have been applied. */
@@ -75,14 +93,15 @@ public final class RecordCache {
 
     /** Returns the current records; the same object as before if none has changed. */
     public RecordSnapshot snapshot() {
-        if (!isReusable
+        if (!changes.isEmpty()
                 || last.filter(each -> each.isComplete() == isComplete()).isEmpty()) {
+            entries = entries.with(changes.keySet(), key -> changes.getOrDefault(key, Optional.empty()));
+            changes = new HashMap<>(); // a cleared one would keep its largest size
             last = Optional.of(new RecordSnapshot(
                     isComplete(),
-                    new TreeMap<>(entries),
-                    new HashMap<>(replaced),
+                    entries,
+                    replaced,
                     last.map(RecordSnapshot::known).orElse(Map.of())));
-            isReusable = true;
         }
         return last.get();
     }

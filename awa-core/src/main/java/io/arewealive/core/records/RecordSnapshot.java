@@ -1,18 +1,14 @@
 package io.arewealive.core.records;
 
+import io.arewealive.core.base.values.PersistentMap;
 import io.arewealive.core.consensus.keyvalue.KvView;
-import io.arewealive.core.records.RecordFormat.UnreadableException;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvKeys;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -23,11 +19,16 @@ import java.util.function.Function;
 public final class RecordSnapshot {
 
     private final boolean isComplete;
-    private final NavigableMap<String, KvEntry> entries;
-    private final Map<String, Replaced> replaced;
-    private final Map<RecordType<?>, SortedMap<String, ?>> known;
-    private final Map<RecordType<?>, SortedMap<String, ?>> records = new ConcurrentHashMap<>();
-    private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
+    private final PersistentMap<KvEntry> entries;
+    private final PersistentMap<Replaced> replaced;
+
+    /** What has been computed from earlier snapshots and from this one, by record type or class. */
+    private final Map<Object, Object> known;
+
+    private final Map<Object, Object> computed = new ConcurrentHashMap<>();
+
+    /** The records of one type, and the entries from which they were read. */
+    private record Parsed<T>(RawRecords<T> raw, PersistentMap<StoredRecord<T>> records) {}
 
     /**
      * An entry that was bound to a lease, and the change that deleted it or bound the key to another lease.
@@ -40,15 +41,15 @@ public final class RecordSnapshot {
     /**
      * Creates a snapshot.
      *
-     * @param entries all entries below {@code awa/}; not copied
-     * @param replaced the former entries, by key; not copied
-     * @param known records of the previous snapshot
+     * @param entries all entries below {@code awa/}
+     * @param replaced the former entries, by key
+     * @param known what has been computed from earlier snapshots
      */
     RecordSnapshot(
             boolean isComplete,
-            NavigableMap<String, KvEntry> entries,
-            Map<String, Replaced> replaced,
-            Map<RecordType<?>, SortedMap<String, ?>> known) {
+            PersistentMap<KvEntry> entries,
+            PersistentMap<Replaced> replaced,
+            Map<Object, Object> known) {
         this.isComplete = isComplete;
         this.entries = entries;
         this.replaced = replaced;
@@ -69,49 +70,33 @@ public final class RecordSnapshot {
     }
 
     /** Returns all records of a type by name, as an immutable map; the same object as before if none of them has changed. */
-    @SuppressWarnings("unchecked") // put there by this method
-    public <T> SortedMap<String, StoredRecord<T>> all(RecordType<T> type) {
-        SortedMap<String, ?> found = records.get(type);
+    public <T> PersistentMap<StoredRecord<T>> all(RecordType<T> type) {
+        return this.<Parsed<T>>once(
+                        type,
+                        former -> read(
+                                type,
+                                former.orElseGet(() -> new Parsed<>(RawRecords.none(type), PersistentMap.empty()))))
+                .records();
+    }
+
+    @SuppressWarnings("unchecked") // each key is used with one type of result
+    private <V> V once(Object key, Function<Optional<V>, V> compute) {
+        Object found = computed.get(key);
         if (found == null) { // computed outside of any lock: other threads may read other records meanwhile
-            var former = (SortedMap<String, StoredRecord<T>>) known.getOrDefault(type, Collections.emptySortedMap());
-            records.putIfAbsent(type, read(type, former));
-            found = Objects.requireNonNull(records.get(type));
+            computed.putIfAbsent(key, compute.apply(Optional.ofNullable((V) known.get(key))));
+            found = Objects.requireNonNull(computed.get(key));
         }
-        return (SortedMap<String, StoredRecord<T>>) found;
+        return (V) found;
     }
 
-    private <T> SortedMap<String, StoredRecord<T>> read(RecordType<T> type, SortedMap<String, StoredRecord<T>> former) {
-        SortedMap<String, StoredRecord<T>> all = new TreeMap<>();
-        boolean isSame = true;
-        for (KvEntry entry : entries.tailMap(type.prefix(), true).values()) {
-            if (!entry.key().startsWith(type.prefix())) {
-                break;
-            }
-            Optional<String> name = type.nameIn(entry.key());
-            if (name.isPresent()) {
-                StoredRecord<T> before = former.get(name.get());
-                boolean isUnchanged = before != null && before.revision() == entry.revision();
-                isSame &= isUnchanged;
-                all.put(name.get(), isUnchanged ? before : read(type, name.get(), entry));
-            }
-        }
-        return isSame && all.size() == former.size() ? former : Collections.unmodifiableSortedMap(all);
+    private <T> Parsed<T> read(RecordType<T> type, Parsed<T> former) {
+        RawRecords<T> raw = raw(type);
+        return new Parsed<>(raw, former.records().with(raw.changedSince(former.raw()), raw::read));
     }
 
-    private static <T> StoredRecord<T> read(RecordType<T> type, String name, KvEntry entry) {
-        try {
-            return new StoredRecord<>(
-                    entry.revision(),
-                    entry.lease(),
-                    Optional.of(type.format().read(name, entry.value())),
-                    Optional.empty());
-        } catch (UnreadableException e) {
-            return new StoredRecord<>(
-                    entry.revision(),
-                    entry.lease(),
-                    Optional.empty(),
-                    Optional.of(entry.key() + ": " + e.getMessage()));
-        }
+    /** Returns the records of a type for a reader that does not need each version of each one. */
+    public <T> RawRecords<T> raw(RecordType<T> type) {
+        return new RawRecords<>(type, entries.withPrefix(type.prefix()));
     }
 
     /** Returns the content of a record; empty if it does not exist or cannot be read. */
@@ -133,18 +118,12 @@ public final class RecordSnapshot {
 
     /** Returns whether there is a record of this type. */
     public boolean hasAny(RecordType<?> type) {
-        String first = entries.ceilingKey(type.prefix());
-        return first != null && first.startsWith(type.prefix());
+        return !entries.withPrefix(type.prefix()).isEmpty();
     }
 
-    /**
-     * Returns the former records of a type that were bound to a lease, by name, if this node observed the change. Only the most recent ones
-     * are available.
-     */
-    public SortedMap<String, Replaced> replaced(RecordType<?> type) {
-        SortedMap<String, Replaced> found = new TreeMap<>();
-        replaced.forEach((key, entry) -> type.nameIn(key).ifPresent(name -> found.put(name, entry)));
-        return found;
+    /** Returns the former records of the holders of leaderships, by key, if this node observed the change. Only the most recent ones are available. */
+    public PersistentMap<Replaced> formerHolders() {
+        return replaced;
     }
 
     /**
@@ -153,18 +132,22 @@ public final class RecordSnapshot {
      * @param type identifies the object
      */
     public <V> V derived(Class<V> type, Function<RecordSnapshot, V> compute) {
-        Object found = derived.get(type);
-        if (found == null) {
-            derived.putIfAbsent(type, compute.apply(this));
-            found = Objects.requireNonNull(derived.get(type));
-        }
-        return type.cast(found);
+        return once(type, former -> compute.apply(this));
     }
 
-    /** Returns the records that have been read, for the next snapshot. */
-    Map<RecordType<?>, SortedMap<String, ?>> known() {
-        Map<RecordType<?>, SortedMap<String, ?>> all = new HashMap<>(known);
-        all.putAll(records);
+    /**
+     * Returns such an object that is cheaper to update than to compute. It must not refer to a snapshot.
+     *
+     * @param update receives the object of an earlier snapshot, if there is one
+     */
+    public <V> V updated(Class<V> type, Function<Optional<V>, V> update) {
+        return once(type, update);
+    }
+
+    /** Returns what has been computed, for the next snapshot. */
+    Map<Object, Object> known() {
+        Map<Object, Object> all = new HashMap<>(known);
+        all.putAll(computed);
         return all;
     }
 }

@@ -57,7 +57,7 @@ public final class RecordType<T> {
     }
 
     /** Returns the name in a key; empty if the key belongs to another type. */
-    Optional<String> nameIn(String key) {
+    public Optional<String> nameIn(String key) {
         return key.startsWith(prefix) && key.endsWith(suffix) && key.length() >= prefix.length() + suffix.length()
                 ? Optional.of(key.substring(prefix.length(), key.length() - suffix.length()))
                 : Optional.empty();

@@ -66,12 +66,19 @@ class ReplicatedRecordsTest {
     void formerHolderOfALeaseIsKnownWithTheChangeThatRemovedIt() {
         write(new KvWrite.All(List.of(
                 new KvWrite.Grant(Duration.ofSeconds(3)),
-                new KvWrite.Set(NUMBERS.key("a"), NUMBERS.write(1L), KvWrite.NEW_LEASE))));
-        assertTrue(records.snapshot().replaced(NUMBERS).isEmpty());
+                new KvWrite.Set("awa/leadership/a", NUMBERS.write(1L), KvWrite.NEW_LEASE))));
+        assertTrue(records.snapshot().formerHolders().isEmpty());
 
         write(new KvWrite.Revoke(1));
 
-        var replaced = records.snapshot().replaced(NUMBERS).get("a");
+        for (int lock = 2; lock < 1_100; lock++) { // these must not displace it
+            write(new KvWrite.All(List.of(
+                    new KvWrite.Grant(Duration.ofSeconds(3)),
+                    new KvWrite.Set("awa/lock/" + lock, KvValue.of(""), KvWrite.NEW_LEASE))));
+            write(new KvWrite.Revoke(lock));
+        }
+
+        var replaced = records.snapshot().formerHolders().get("awa/leadership/a");
         assertEquals(NUMBERS.write(1L), replaced.entry().value());
         assertEquals("test", replaced.change().author());
     }

@@ -142,7 +142,7 @@ final class SimWork {
         ClusterSnapshot snapshot = LeadershipStates.snapshot(records, node);
         leaderships.leasesLost(node.keys().freshness()::isLeaseLost);
         leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
-        jobs.leasesLost(node.keys().freshness()::isLeaseLost);
+        jobs.leasesLostAt(node.keys().freshness().leasesLostAtNanos());
         jobs.decide(JobEntries.snapshot(records, node.status(), snapshot.quorum()), now(), context.clusterTime())
                 .forEach(this::execute);
         long wait = Math.min(leaderships.deadlineNanos(), jobs.deadlineNanos()) - now();

@@ -4,6 +4,7 @@ import io.arewealive.failover.Failover;
 import io.arewealive.failover.JobRun;
 import io.arewealive.failover.JobTask;
 import io.arewealive.failover.Leadership;
+import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.Schedule;
 import io.arewealive.part.Registration;
 import java.time.DateTimeException;
@@ -35,6 +36,9 @@ final class ActiveTasks {
     private final Map<String, Leadership> leaderOnly = new ConcurrentHashMap<>();
     private final List<Leadership> whileLeader = new CopyOnWriteArrayList<>();
     private final Map<String, Registration> jobs = new ConcurrentHashMap<>();
+
+    /** The balancing groups, by leadership. */
+    private final Map<String, String> groups = new ConcurrentHashMap<>();
 
     ActiveTasks(Failover failover, UnaryOperator<String> resolver, ConfigurableEnvironment environment) {
         this.failover = failover;
@@ -83,14 +87,27 @@ final class ActiveTasks {
     }
 
     private Leadership leadership(LeaderOnly annotation) {
-        return leaderOnly.computeIfAbsent(annotation.value(), name -> failover.leadership(resolver.apply(name)));
+        return leaderOnly.computeIfAbsent(annotation.value(), name -> leadership(resolver.apply(name)));
+    }
+
+    private Leadership leadership(String name) {
+        String group = groups.get(name);
+        return group == null
+                ? failover.leadership(name)
+                : failover.leadership(name, LeadershipOptions.DEFAULT.withBalancingGroup(group));
     }
 
     private void runWhileLeader(TaskMethod<WhileLeader> task) {
         task.requireOptionalParameter(long.class);
         TaskWarnings.checkAsync(task);
-        Leadership leadership =
-                failover.leadership(resolver.apply(task.annotation().value()));
+        String name = resolver.apply(task.annotation().value());
+        String group = resolver.apply(task.annotation().balancingGroup());
+        if (!group.isEmpty() && !groups.computeIfAbsent(name, unused -> group).equals(group)) {
+            throw new IllegalStateException(
+                    task.description() + " has the balancing group " + group + ", but another method of the leadership "
+                            + name + " has " + groups.get(name) + "; use one of them");
+        }
+        Leadership leadership = leadership(name);
         whileLeader.add(leadership);
         leadership.whileLeader(token -> calls.run(() -> task.invoke(token)));
     }

@@ -21,4 +21,11 @@ public @interface WhileLeader {
 
     /** The name of the leadership; may contain placeholders. */
     String value();
+
+    /**
+     * The group of leaderships that are distributed evenly over the instances; by default none. May contain placeholders.
+     *
+     * @see io.arewealive.failover.LeadershipOptions#withBalancingGroup
+     */
+    String balancingGroup() default "";
 }

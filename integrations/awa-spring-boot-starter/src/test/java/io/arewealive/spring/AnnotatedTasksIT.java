@@ -50,7 +50,7 @@ class AnnotatedTasksIT {
             work.run();
         }
 
-        @WhileLeader("${queue:inbox}")
+        @WhileLeader(value = "${queue:inbox}", balancingGroup = "${group:}")
         void consume(long token) throws InterruptedException {
             journal.events.add(token > 0 ? "consuming" : "no token");
             try {
@@ -76,6 +76,20 @@ class AnnotatedTasksIT {
                 journal.events.add("ready");
             };
         }
+    }
+
+    @Test
+    void leaderTaskJoinsItsBalancingGroup() throws InterruptedException {
+        var application = applications.start(List.of(Journal.class, Tasks.class), "awa.first=true", "group=queues");
+        Awa awa = application.getBean(Awa.class);
+        assertTrue(awa.awaitJoined(Duration.ofMinutes(1)));
+
+        awaiting()
+                .until(
+                        () -> awa.keyValue()
+                                .getText("awa/candidate/inbox/" + awa.id())
+                                .orElse(""),
+                        text -> text.contains("\"group\":\"queues\""));
     }
 
     @Test

@@ -21,7 +21,12 @@ public final class RendezvousHash {
 
     /** Returns the value of a node for a key that is a node itself. */
     public static long of(NodeId key, NodeId node) {
-        return mix(mix(key.value().hashCode()) + node.value().hashCode());
+        return of(key.value().hashCode(), node);
+    }
+
+    /** Returns the value of a node for a key that is a number. */
+    public static long of(long key, NodeId node) {
+        return mix(mix(key) + node.value().hashCode());
     }
 
     /**

@@ -16,6 +16,11 @@ public final class Freshness {
         leasesLostAtNanos = OptionalLong.of(nowNanos);
     }
 
+    /** Returns the latest such time. */
+    public OptionalLong leasesLostAtNanos() {
+        return leasesLostAtNanos;
+    }
+
     /** Returns whether the cluster may have forgotten a lease that was requested at this time. */
     public boolean isLeaseLost(long requestedNanos) {
         return leasesLostAtNanos.stream().anyMatch(lost -> lost - requestedNanos >= 0);

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.jobs;
 
+import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
@@ -35,6 +36,7 @@ public final class JobController {
     private final Supplier<Instant> clusterTime;
     private final JobThreads runs;
     private volatile Map<String, String> conflicts = Map.of();
+    private boolean isUnused = true;
 
     /**
      * Creates a controller.
@@ -54,7 +56,9 @@ public final class JobController {
         this.store = store;
         this.clusterTime = clusterTime;
         this.runs = new JobThreads(
-                threads, (name, thrown) -> rulesThread.execute(() -> rules.ended(name, thrown, clusterTime.get())));
+                threads,
+                (name, thrown) -> rulesThread.execute(() -> rules.ended(name, thrown, clusterTime.get())),
+                name -> rulesThread.execute(() -> rules.declined(name, clusterTime.get())));
     }
 
     /** Registers a job on this node. */
@@ -95,26 +99,38 @@ public final class JobController {
 
     /** Evaluates the rules. Called on their thread. */
     public void evaluate(RecordSnapshot records, NodeSnapshot node, LeaseTiming timing) {
+        boolean wasUnused = isUnused;
+        isUnused = rules.isDone() && !JobRecords.existIn(records);
+        if (wasUnused && isUnused && rules.deadlineNanos() == Long.MAX_VALUE) {
+            return;
+        }
         JobSnapshot snapshot = JobEntries.snapshot(
                 records, node.status(), node.joined() && node.status().quorum());
         rules.setTiming(timing);
-        rules.leasesLost(node.keys().freshness()::isLeaseLost);
+        rules.leasesLostAt(node.keys().freshness().leasesLostAtNanos());
         for (JobDecision decision : rules.decide(snapshot, threads.nowNanos(), clusterTime.get())) {
             threads.reportingFailures("a step of a job", () -> execute(decision))
                     .run();
         }
-        conflicts = rules.conflicts(snapshot);
+        conflicts = rules.conflicts();
+    }
+
+    /** The rules need an outcome for each write, because they limit the pending ones. */
+    private void submit(JobDecision.Write write) {
+        Consumer<Outcome> then = outcome -> rulesThread.execute(() -> rules.written(write.number(), outcome));
+        try {
+            store.accept(JobCommands.of(write), then);
+        } catch (RuntimeException | Error e) {
+            then.accept(new Outcome.Unknown(CommandId.madeAt(0), e.toString()));
+            throw e;
+        }
     }
 
     private void execute(JobDecision decision) {
         if (decision instanceof JobDecision.Write write) {
-            store.accept(
-                    JobCommands.of(write),
-                    outcome -> rulesThread.execute(() -> rules.written(write.number(), outcome)));
+            submit(write);
         } else if (decision instanceof JobDecision.Begin begin) {
-            if (!runs.begin(begin.name(), begin)) {
-                rulesThread.execute(() -> rules.declined(begin.name(), clusterTime.get()));
-            }
+            runs.begin(begin.name(), begin);
         } else if (decision instanceof JobDecision.Interrupt interrupt) {
             runs.interrupt(interrupt.name());
             LOG.warn(

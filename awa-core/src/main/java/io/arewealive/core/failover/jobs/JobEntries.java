@@ -1,30 +1,61 @@
 package io.arewealive.core.failover.jobs;
 
+import io.arewealive.core.base.values.PersistentMap;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.failover.schedule.JobEntry;
 import io.arewealive.core.failover.schedule.JobSnapshot;
 import io.arewealive.core.failover.schedule.RunLease;
 import io.arewealive.core.failover.schedule.ScheduledRun;
+import io.arewealive.core.failover.schedule.StoredJob;
+import io.arewealive.core.records.RawRecords;
 import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.StoredRecord;
 import io.arewealive.internal.DueTimes;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The jobs according to the replicated records, by name. */
-public record JobEntries(SortedMap<String, JobEntry> byName) {
+public final class JobEntries {
+
+    private final Sources sources;
+    private final PersistentMap<Supplier<JobEntry>> byName;
+
+    private JobEntries() {
+        sources = new Sources(
+                PersistentMap.empty(),
+                PersistentMap.empty(),
+                RawRecords.none(JobRecords.RUNS),
+                RawRecords.none(JobRecords.RUN_LEASES));
+        byName = PersistentMap.empty();
+    }
+
+    private JobEntries(RecordSnapshot records, JobEntries before) {
+        var now = new Sources(
+                records.all(JobRecords.JOBS),
+                records.all(JobRecords.TIMES),
+                records.raw(JobRecords.RUNS),
+                records.raw(JobRecords.RUN_LEASES));
+        sources = now;
+        byName = before.byName.with(
+                now.changedSince(before.sources),
+                name -> now.has(name) ? Optional.of(new LazyEntry(name, now)) : Optional.empty());
+    }
+
     /** Returns the jobs in these records. */
-    public static SortedMap<String, JobEntry> of(RecordSnapshot records) {
-        return records.derived(JobEntries.class, JobEntries::read).byName();
+    public static PersistentMap<Supplier<JobEntry>> of(RecordSnapshot records) {
+        return records.updated(JobEntries.class, before -> new JobEntries(records, before.orElseGet(JobEntries::new)))
+                .byName;
     }
 
     /**
@@ -51,25 +82,59 @@ public record JobEntries(SortedMap<String, JobEntry> byName) {
                 LastRecovery.in(records).orElse(Instant.MIN));
     }
 
-    private static JobEntries read(RecordSnapshot records) {
-        SortedMap<String, JobEntry> entries = new TreeMap<>();
-        Stream.of(JobRecords.JOBS, JobRecords.RUNS, JobRecords.RUN_LEASES)
-                .flatMap(type -> records.all(type).keySet().stream())
-                .forEach(name -> entries.computeIfAbsent(name, unused -> read(records, name)));
-        return new JobEntries(Collections.unmodifiableSortedMap(entries));
+    private record Sources(
+            PersistentMap<StoredRecord<StoredJob>> jobs,
+            PersistentMap<StoredRecord<Optional<DueTimes>>> times,
+            RawRecords<ScheduledRun> runs,
+            RawRecords<RunLease.Holder> leases) {
+
+        Set<String> changedSince(Sources before) {
+            Set<String> names = new LinkedHashSet<>(runs.changedSince(before.runs));
+            names.addAll(jobs.differences(before.jobs));
+            names.addAll(leases.changedSince(before.leases));
+            return names;
+        }
+
+        boolean has(String name) {
+            return jobs.containsKey(name) || runs.has(name) || leases.has(name);
+        }
+
+        JobEntry read(String name) {
+            StoredRecord<StoredJob> job = jobs.get(name);
+            StoredRecord<ScheduledRun> run = runs.read(name).orElse(null);
+            Optional<ScheduledRun> last = run == null ? Optional.empty() : run.record();
+            return new JobEntry(
+                    name,
+                    job == null ? Optional.empty() : job.record(),
+                    job == null ? 0 : job.revision(),
+                    last,
+                    run == null ? 0 : run.revision(),
+                    leases.read(name).map(lease -> new RunLease(lease.lease(), lease.record())),
+                    Optional.ofNullable(times.get(name))
+                            .flatMap(StoredRecord::record)
+                            .orElseGet(() -> last.map(ScheduledRun::schedule).flatMap(DueTimes::parse)));
+        }
     }
 
-    private static JobEntry read(RecordSnapshot records, String name) {
-        Optional<ScheduledRun> run = records.find(JobRecords.RUNS, name);
-        return new JobEntry(
-                name,
-                records.find(JobRecords.JOBS, name),
-                records.revision(JobRecords.JOBS, name),
-                run,
-                records.revision(JobRecords.RUNS, name),
-                Optional.ofNullable(records.all(JobRecords.RUN_LEASES).get(name))
-                        .map(stored -> new RunLease(stored.lease(), stored.record())),
-                records.find(JobRecords.TIMES, name)
-                        .orElseGet(() -> run.map(ScheduledRun::schedule).flatMap(DueTimes::parse)));
+    /** A short run of another node may be over before this one needs its records. */
+    private static final class LazyEntry implements Supplier<JobEntry> {
+
+        private final String name;
+        private @Nullable Sources sources;
+        private @Nullable JobEntry entry;
+
+        LazyEntry(String name, Sources sources) {
+            this.name = name;
+            this.sources = sources;
+        }
+
+        @Override
+        public synchronized JobEntry get() {
+            if (sources != null) {
+                entry = sources.read(name);
+                sources = null;
+            }
+            return Objects.requireNonNull(entry);
+        }
     }
 }

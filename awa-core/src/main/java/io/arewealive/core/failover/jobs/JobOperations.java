@@ -31,8 +31,8 @@ public record JobOperations(JobSnapshot snapshot, Instant now) {
      * @throws RejectedException if it is not possible
      */
     public Change change(JobOperation operation, String name, String author) {
-        JobEntry entry = snapshot.entries().get(name);
-        if (entry == null) {
+        JobEntry entry = snapshot.entry(name);
+        if (!snapshot.entries().containsKey(name)) {
             throw new RejectedException("there is no job \"" + name + "\"; list all with ", Remedies.listJobs());
         }
         List<String> earlier = snapshot.earlierVersions();

@@ -3,33 +3,28 @@ package io.arewealive.core.failover.jobs;
 import io.arewealive.core.failover.schedule.JobEntry;
 import io.arewealive.core.failover.schedule.JobHealth;
 import io.arewealive.core.failover.schedule.JobSnapshot;
-import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus;
-import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The part of the status that describes jobs: their states, the last run of each, and its last runs. */
 public record JobSection(List<JobStatus> jobs, List<ScheduleStatus> lastRuns, List<RunStatus> runs) {
     /** The section without any job. */
     public static final JobSection EMPTY = new JobSection(List.of(), List.of(), List.of());
 
-    /** Reads the section at this time of the cluster. */
-    public static JobSection of(RecordSnapshot records, ClusterStatus status, Instant now) {
-        return JobRecords.existIn(records) ? of(JobEntries.snapshot(records, status, status.quorum()), now) : EMPTY;
-    }
-
     /** Creates the section from the input of the rules. */
     public static JobSection of(JobSnapshot snapshot, Instant now) {
         List<JobStatus> jobs = new ArrayList<>();
         List<ScheduleStatus> lastRuns = new ArrayList<>();
         List<RunStatus> runs = new ArrayList<>();
-        for (JobEntry entry : snapshot.entries().values()) {
+        for (Supplier<JobEntry> stored : snapshot.entries().values()) {
+            JobEntry entry = stored.get();
             JobStatus job = new JobHealth(snapshot, entry, now).status();
             jobs.add(job);
             snapshot.observedRun(entry).ifPresent(run -> {

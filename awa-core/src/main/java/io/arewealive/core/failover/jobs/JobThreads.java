@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.jobs;
 
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.CallbackPool;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
@@ -12,8 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Runs due jobs, each on a thread of its own, and reports their end. Thread-safe. */
+/** Runs due jobs, none of which waits for another, and reports their end. Thread-safe. */
 final class JobThreads {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final int MAX_MESSAGE_LENGTH = 1_000;
@@ -22,6 +25,8 @@ final class JobThreads {
     private static final Duration INTERRUPTION_MARGIN = Duration.ofMillis(500);
 
     private final Threads threads;
+    private final CallbackPool callbacks;
+    private final Consumer<String> declined;
     private final BiConsumer<String, Optional<String>> ended;
     private final Map<String, Task> tasks = new HashMap<>();
 
@@ -39,11 +44,26 @@ final class JobThreads {
         }
     }
 
-    private record Running(Thread thread, Task task) {}
+    private static final class Running {
 
-    /** @param ended receives the name of the job, and what its task has thrown */
-    JobThreads(Threads threads, BiConsumer<String, Optional<String>> ended) {
+        private final Task task;
+
+        /** Null until the task is called. */
+        private @Nullable Thread thread;
+
+        Running(Task task) {
+            this.task = task;
+        }
+    }
+
+    /**
+     * @param ended receives the name of the job, and what its task has thrown
+     * @param declined receives the name of a job whose task was not called
+     */
+    JobThreads(Threads threads, BiConsumer<String, Optional<String>> ended, Consumer<String> declined) {
         this.threads = threads;
+        this.callbacks = new CallbackPool(threads, false);
+        this.declined = declined;
         this.ended = ended;
     }
 
@@ -56,7 +76,9 @@ final class JobThreads {
         return tasks.remove(name, task);
     }
 
+    /** Called when the node stops. */
     synchronized void removeAll() {
+        callbacks.close();
         tasks.clear();
     }
 
@@ -65,7 +87,7 @@ final class JobThreads {
     }
 
     synchronized void interrupt(String name) {
-        Optional.ofNullable(running.remove(name)).ifPresent(run -> run.thread().interrupt());
+        Optional.ofNullable(running.remove(name)).map(run -> run.thread).ifPresent(Thread::interrupt);
         notifyAll();
     }
 
@@ -73,20 +95,35 @@ final class JobThreads {
         List.copyOf(running.keySet()).forEach(this::interrupt);
     }
 
-    /** Begins a run. Returns false if its job has been removed. */
-    synchronized boolean begin(String name, JobRun run) {
+    /** Begins a run, unless its job has been removed. */
+    synchronized void begin(String name, JobRun run) {
         Task task = tasks.get(name);
         if (task == null) {
-            return false;
+            declined.accept(name);
+            return;
         }
-        Thread thread = threads.single("awa-task-" + threads.node() + "-" + name, () -> run(name, task.work, run));
-        try {
-            thread.start();
-            running.put(name, new Running(thread, task));
-        } catch (OutOfMemoryError e) { // the limit of threads; the lease must not be renewed for ever
-            ended.accept(name, Optional.of(e.toString()));
+        running.put(name, new Running(task));
+        callbacks.execute(
+                "awa-task-" + threads.node() + "-" + name,
+                Thread.currentThread().getContextClassLoader(),
+                () -> {
+                    if (enter(name)) {
+                        run(name, task.work, run);
+                    } else {
+                        declined.accept(name);
+                    }
+                },
+                // The lease must not be renewed for ever.
+                failure -> end(name, Optional.of(failure.toString())));
+    }
+
+    /** Returns false if the run was interrupted before it had a thread. */
+    private synchronized boolean enter(String name) {
+        Running run = running.get(name);
+        if (run != null) {
+            run.thread = Thread.currentThread();
         }
-        return true;
+        return run != null;
     }
 
     private void run(String name, JobTask task, JobRun run) {
@@ -119,10 +156,10 @@ final class JobThreads {
         long startNanos = threads.nowNanos();
         for (Map.Entry<String, Running> each : Map.copyOf(running).entrySet()) {
             Running run = each.getValue();
-            long untilNanos = startNanos
-                    + run.task().stopTimeout.plus(INTERRUPTION_MARGIN).toNanos();
+            long untilNanos =
+                    startNanos + run.task.stopTimeout.plus(INTERRUPTION_MARGIN).toNanos();
             while (running.containsKey(each.getKey())
-                    && !run.thread().equals(Thread.currentThread())
+                    && !Thread.currentThread().equals(run.thread)
                     && untilNanos - threads.nowNanos() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, untilNanos - threads.nowNanos());
             }

@@ -24,20 +24,25 @@ public final class LeadershipCommands {
         if (write instanceof Decision.Claim claim) {
             return claim(claim);
         } else if (write instanceof Decision.Renew renew) {
-            List<KvWrite> renewals =
-                    renew.leases().stream().<KvWrite>map(KvWrite.Renew::new).toList();
-            return new Command.Write(renewals.size() == 1 ? renewals.get(0) : new KvWrite.All(renewals));
+            return together(
+                    renew.leases().stream().<KvWrite>map(KvWrite.Renew::new).toList());
         } else if (write instanceof Decision.Release release) {
             return release(release);
         } else if (write instanceof Decision.Enter enter) {
-            return new Command.Write(new KvWrite.Set(
-                    candidateKey(enter.name(), enter.candidate()),
-                    LeadershipRecords.CANDIDATES.write(enter.candidate()),
-                    0));
+            return together(enter.candidacies().entrySet().stream()
+                    .<KvWrite>map(each -> new KvWrite.Set(
+                            candidateKey(each.getKey(), each.getValue()),
+                            LeadershipRecords.CANDIDATES.write(each.getValue()),
+                            0))
+                    .toList());
         } else if (write instanceof Decision.Withdraw withdraw) {
             return new Command.Write(new KvWrite.Unset(candidateKey(withdraw.name(), withdraw.candidate())));
         }
         throw new AssertionError("unhandled " + write);
+    }
+
+    private static Command together(List<KvWrite> writes) {
+        return new Command.Write(writes.size() == 1 ? writes.get(0) : new KvWrite.All(writes));
     }
 
     private static String candidateKey(String leadership, Candidate candidate) {

@@ -2,6 +2,7 @@ package io.arewealive.core.failover.leadership;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.CallbackPool;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
@@ -27,7 +28,6 @@ import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipListener;
 import io.arewealive.failover.LeadershipOptions;
-import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
@@ -82,6 +82,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private final Queue<Runnable> pendingFacts = new ConcurrentLinkedQueue<>();
     private final Set<LockedTask> lockedTasks = ConcurrentHashMap.newKeySet();
     private final CountDownLatch done = new CountDownLatch(1);
+    private final CallbackPool callbacks;
     private final JobController jobs;
     private final ControllerContext lockContext;
 
@@ -122,6 +123,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 context.incarnation(),
                 context.guard().map(CrashNotifier::secretDigest).orElse(""),
                 timing.apply(context.snapshot().get()));
+        this.callbacks = new CallbackPool(threads, true);
         this.jobs = new JobController(
                 threads,
                 schedules,
@@ -176,6 +178,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     /** Called on the event loop's thread when a new snapshot of the node has been published. */
     public void snapshotChanged() {
         drivers.raiseAlerts();
+        callbacks.provideThread();
         if (waitsForTurn) {
             LockSupport.unpark(thread);
         }
@@ -194,10 +197,12 @@ public final class LeadershipController implements Failover, AutoCloseable {
     public Optional<String> leaderOf(String name) {
         WorkNames.require(name);
         NodeSnapshot snapshot = context.snapshot().get();
-        return LeadershipView.of(context.records().snapshot(), snapshot.status().quorum()).leaderships().stream()
-                .filter(leadership -> leadership.name().equals(name))
-                .findFirst()
-                .flatMap(LeadershipStatus::leader);
+        return Optional.ofNullable(LeadershipStates.of(context.records().snapshot())
+                        .leaderships()
+                        .get(name))
+                .filter(state -> snapshot.status().quorum())
+                .flatMap(LeadershipState::held)
+                .map(held -> held.holder().name());
     }
 
     @Override
@@ -220,6 +225,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 part.take(options);
                 submit(() -> {
                     leaderships.enter(name, options.priority(), options.preempt());
+                    leaderships.setGroup(name, options.balancingGroup().orElse(""));
                     leaderships.extendHandover(name, HANDOVER_TIMEOUT);
                     first.run();
                 });
@@ -300,6 +306,10 @@ public final class LeadershipController implements Failover, AutoCloseable {
     @Deprecated
     public void dismiss(String driver) {
         drivers.dismiss(driver);
+    }
+
+    CallbackPool callbacks() {
+        return callbacks;
     }
 
     /** Returns the participation of this node in a leadership. */
@@ -558,6 +568,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 return;
             }
         }
+        callbacks.close();
         participations.values().forEach(Participation::close);
         drivers.close();
         jobs.abort();

@@ -37,12 +37,14 @@ final class LeadershipRecords {
             (candidate, fields) -> fields.put("node", candidate.node())
                     .put("name", candidate.name())
                     .put("priority", candidate.priority())
-                    .putIfSet("hasWork", candidate.hasWork()),
+                    .putIfSet("hasWork", candidate.hasWork())
+                    .putIfSet("group", candidate.group()),
             fields -> new Candidate(
                     fields.node("node"),
                     fields.text("name"),
                     fields.integer("priority"),
-                    fields.flag("hasWork", false)));
+                    fields.flag("hasWork", false),
+                    fields.text("group", "")));
 
     /** The holder of a lock, by its name. Informs operators only. */
     static final RecordType<LockHolder> LOCKS = RecordType.in(

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.base.values.PersistentMap;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
@@ -14,25 +15,48 @@ import io.arewealive.core.records.StoredRecord;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.status.ClusterStatus;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * The leaderships according to the replicated records. Immutable.
- *
- * @param leaderships the holder, the candidates and the former holder of each leadership, by its name
- */
-public record LeadershipStates(SortedMap<String, LeadershipState> leaderships) {
+/** The leaderships according to the replicated records. Immutable. */
+public final class LeadershipStates {
+
+    private final PersistentMap<StoredRecord<LeaderRecord>> holders;
+    private final PersistentMap<StoredRecord<Candidate>> candidates;
+    private final PersistentMap<Replaced> formerHolders;
+    private final PersistentMap<LeadershipState> leaderships;
+
+    private LeadershipStates() {
+        holders = PersistentMap.empty();
+        candidates = PersistentMap.empty();
+        formerHolders = PersistentMap.empty();
+        leaderships = PersistentMap.empty();
+    }
+
+    private LeadershipStates(RecordSnapshot records, LeadershipStates before) {
+        holders = records.all(LeadershipRecords.HOLDERS);
+        candidates = records.all(LeadershipRecords.CANDIDATES);
+        formerHolders = records.formerHolders();
+        Set<String> changed = new TreeSet<>(holders.differences(before.holders));
+        candidates.differences(before.candidates).forEach(name -> changed.add(LeadershipRecords.leadershipOf(name)));
+        formerHolders
+                .differences(before.formerHolders)
+                .forEach(key -> LeadershipRecords.HOLDERS.nameIn(key).ifPresent(changed::add));
+        leaderships = before.leaderships.with(changed, this::read);
+    }
+
+    /** Returns the state of each leadership, by its name; the same object as before if none has changed. */
+    public SortedMap<String, LeadershipState> leaderships() {
+        return leaderships;
+    }
 
     /** Returns the states in these records. */
     public static LeadershipStates of(RecordSnapshot records) {
-        return records.derived(LeadershipStates.class, LeadershipStates::read);
+        return records.updated(
+                LeadershipStates.class,
+                before -> new LeadershipStates(records, before.orElseGet(LeadershipStates::new)));
     }
 
     /** Returns the input of the rules. */
@@ -47,42 +71,23 @@ public record LeadershipStates(SortedMap<String, LeadershipState> leaderships) {
                 node.joined() && status.quorum());
     }
 
-    private static LeadershipStates read(RecordSnapshot records) {
-        SortedMap<String, StoredRecord<LeaderRecord>> holders = records.all(LeadershipRecords.HOLDERS);
-        SortedMap<String, Replaced> former = records.replaced(LeadershipRecords.HOLDERS);
-        SortedMap<String, List<Candidate>> candidates = candidates(records);
-        Set<String> names = new TreeSet<>(holders.keySet());
-        names.addAll(former.keySet());
-        names.addAll(candidates.keySet());
-        SortedMap<String, LeadershipState> states = new TreeMap<>();
-        for (String name : names) {
-            Optional<StoredRecord<LeaderRecord>> holder = Optional.ofNullable(holders.get(name));
-            states.put(
-                    name,
-                    new LeadershipState(
-                            holder.flatMap(LeadershipStates::lease),
-                            candidates.getOrDefault(name, List.of()),
-                            Optional.ofNullable(former.get(name)).flatMap(each -> former(name, each)),
-                            holder.flatMap(StoredRecord::problemOfLeased)));
-        }
-        return new LeadershipStates(Collections.unmodifiableSortedMap(states));
+    private Optional<LeadershipState> read(String name) {
+        Optional<StoredRecord<LeaderRecord>> holder = Optional.ofNullable(holders.get(name));
+        var state = new LeadershipState(
+                holder.flatMap(LeadershipStates::lease),
+                candidates.withPrefix(name + "/").values().stream()
+                        .flatMap(stored -> stored.record().stream())
+                        .toList(),
+                Optional.ofNullable(formerHolders.get(LeadershipRecords.HOLDERS.key(name)))
+                        .flatMap(each -> former(name, each)),
+                holder.flatMap(StoredRecord::problemOfLeased));
+        return state.equals(LeadershipState.UNKNOWN) ? Optional.empty() : Optional.of(state);
     }
 
     private static Optional<HeldLease> lease(StoredRecord<LeaderRecord> stored) {
         return stored.record()
                 .filter(holder -> stored.lease() != 0)
                 .map(holder -> new HeldLease(holder, stored.lease(), stored.revision()));
-    }
-
-    /** Returns the readable candidates of each leadership, sorted by their ids. */
-    private static SortedMap<String, List<Candidate>> candidates(RecordSnapshot records) {
-        SortedMap<String, List<Candidate>> all = new TreeMap<>();
-        records.all(LeadershipRecords.CANDIDATES)
-                .forEach((name, stored) -> stored.record()
-                        .ifPresent(candidate -> all.computeIfAbsent(
-                                        LeadershipRecords.leadershipOf(name), unused -> new ArrayList<>())
-                                .add(candidate)));
-        return all;
     }
 
     private static Optional<FormerHolder> former(String leadership, Replaced replaced) {

@@ -3,16 +3,13 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
-import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.core.failover.rules.Succession;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.Failover;
 import io.arewealive.failover.LeadershipStatus;
-import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -57,10 +54,9 @@ public record LeadershipView(SortedMap<String, LeadershipState> states, List<Lea
 
     /** Returns the leaderships including the node that would take over next. */
     public List<LeadershipStatus> withNext(ClusterStatus status) {
-        Map<NodeId, ObservedNode> neighbours = ObservedNodes.of(status);
+        Map<String, String> next = Succession.next(states, ObservedNodes.of(status));
         return leaderships.stream()
-                .map(each -> each.withNext(
-                        Succession.next(each.name(), Objects.requireNonNull(states.get(each.name())), neighbours)))
+                .map(each -> each.withNext(Optional.ofNullable(next.get(each.name()))))
                 .toList();
     }
 

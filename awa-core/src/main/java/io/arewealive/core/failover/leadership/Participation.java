@@ -18,9 +18,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The participation of this node in one election. Whether the node leads is determined by the clock alone. One thread notifies the
+ * The participation of this node in one election. Whether the node leads is determined by the clock alone. One thread at a time notifies the
  * listeners, and reports when all of them have handled a loss: only then is the lease released.
  */
 public final class Participation implements Leadership {
@@ -39,7 +40,11 @@ public final class Participation implements Leadership {
     private final Set<StoppableListener> stopping = new HashSet<>();
 
     private Optional<LeadershipOptions> options = Optional.empty();
-    private Optional<Thread> notifier = Optional.empty();
+    private boolean isNotifying;
+
+    /** The context class loader of listeners and tasks: that of the thread that added the first one. */
+    private @Nullable ClassLoader loader;
+
     private boolean hasWork;
     private long currentToken;
     private long endingToken;
@@ -105,6 +110,7 @@ public final class Participation implements Leadership {
             if (currentToken != token) {
                 currentToken = token;
                 holder = Optional.of(now);
+                notifySoon();
                 notifyAll();
             } else if (nanos.getAsLong() - previous.untilNanos() >= 0) {
                 notifyAll(); // a caller may have begun to wait just before this late renewal
@@ -123,8 +129,8 @@ public final class Participation implements Leadership {
             working.forEach(listener -> announce(listener, 0));
             stopping.addAll(working);
             working.clear();
-            if (notifier.isPresent()) {
-                notifyAll();
+            if (isNotifying || !listeners.isEmpty()) {
+                notifySoon();
                 return;
             }
             endingToken = 0;
@@ -152,12 +158,23 @@ public final class Participation implements Leadership {
         }
         listeners.put(listener, NOT_NOTIFIED);
         notifyWork();
-        if (notifier.isEmpty()) {
-            notifier =
-                    Optional.of(threads.restarting("awa-leader-" + threads.node() + "-" + name, this::notifyListeners));
-            notifier.get().start();
+        if (loader == null) {
+            loader = Thread.currentThread().getContextClassLoader();
         }
-        notifyAll();
+        notifySoon();
+    }
+
+    private void notifySoon() {
+        if (!isNotifying && !listeners.isEmpty()) {
+
+            controller
+                    .callbacks()
+                    .execute(
+                            "awa-leader-" + threads.node() + "-" + name,
+                            loader,
+                            threads.restarted("the notifications of " + name, this::notifyListeners));
+            isNotifying = true;
+        }
     }
 
     @Override
@@ -167,7 +184,6 @@ public final class Participation implements Leadership {
         working.remove(listener);
         stopping.remove(listener);
         notifyWork();
-        notifyAll();
     }
 
     /**
@@ -188,43 +204,35 @@ public final class Participation implements Leadership {
         addListener(new LeaderTaskRun(name, task, threads, pause -> controller.resign(name, pause)));
     }
 
-    /** Runs on the notification thread until the participation is closed and all listeners have been notified of that. */
     private void notifyListeners() {
-        try {
-            while (true) {
-                long token;
-                List<LeadershipListener> behind = new ArrayList<>();
-                synchronized (this) {
-                    while (true) {
-                        token = currentToken;
-                        long now = token;
-                        listeners.forEach((listener, last) -> {
-                            if (last != now) {
-                                behind.add(listener);
-                            }
-                        });
-                        if (!behind.isEmpty()) {
-                            behind.forEach(listener -> begin(listener, now));
-                            break;
-                        }
-                        if (endingToken != 0) {
-                            long ended = endingToken;
-                            endingToken = 0;
-                            controller.stopped(name, ended);
-                        }
-                        if (closed && currentToken == 0) {
-                            return;
-                        }
-                        wait();
-                    }
-                }
-                for (LeadershipListener listener : behind) {
-                    call(listener, token);
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        while (notifyOnce()) {
+            // The state may have changed meanwhile.
         }
+    }
+
+    /** Returns false when all listeners know the current state. */
+    private boolean notifyOnce() {
+        long token;
+        List<LeadershipListener> behind = new ArrayList<>();
+        synchronized (this) {
+            token = currentToken;
+            listeners.forEach((listener, last) -> {
+                if (last != token) {
+                    behind.add(listener);
+                }
+            });
+            if (behind.isEmpty()) {
+                if (endingToken != 0) {
+                    controller.stopped(name, endingToken);
+                    endingToken = 0;
+                }
+                isNotifying = false;
+                return false;
+            }
+            behind.forEach(listener -> begin(listener, token));
+        }
+        behind.forEach(listener -> call(listener, token));
+        return true;
     }
 
     private void begin(LeadershipListener listener, long token) {

@@ -1,7 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import io.arewealive.node.NodeId;
@@ -9,10 +8,10 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Role;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,13 +22,14 @@ public final class Successors {
 
     /** Returns their addresses. The leader of the log comes first, because its writes need no extra network hop. */
     public static List<GuardEndpoint> of(NodeSnapshot snapshot, Map<String, LeadershipState> leaderships) {
-        Set<NodeId> candidates = leaderships.values().stream()
-                .flatMap(state -> state.candidates().stream())
-                .map(Candidate::node)
-                .collect(Collectors.toCollection(TreeSet::new));
-        candidates.remove(snapshot.status().viewerId());
+        Set<NodeId> others =
+                snapshot.status().nodes().stream().map(NodeStatus::id).collect(Collectors.toCollection(HashSet::new));
+        for (var states = leaderships.values().iterator(); states.hasNext() && !others.isEmpty(); ) {
+            states.next().candidates().forEach(candidate -> others.remove(candidate.node()));
+        }
+        others.add(snapshot.status().viewerId());
         return snapshot.status().nodes().stream()
-                .filter(node -> candidates.contains(node.id()))
+                .filter(node -> !others.contains(node.id()))
                 .sorted(Comparator.comparing((NodeStatus node) -> node.role() != Role.LEADER)
                         .thenComparing(NodeStatus::name))
                 .map(node -> new GuardEndpoint(node.host(), node.port()))

@@ -10,5 +10,6 @@ import io.arewealive.node.NodeId;
  * @param priority candidates with a higher priority are preferred
  * @param hasWork whether a task or a driver on the node needs the leadership, as opposed to a program that only listens or polls. While
  *     such a candidate is online, others are not elected
+ * @param group the balancing group that the node states for the leadership; empty for none
  */
-public record Candidate(NodeId node, String name, int priority, boolean hasWork) {}
+public record Candidate(NodeId node, String name, int priority, boolean hasWork, String group) {}

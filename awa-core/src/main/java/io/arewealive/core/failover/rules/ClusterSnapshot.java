@@ -48,6 +48,16 @@ public record ClusterSnapshot(
         public LeadershipState {
             candidates = List.copyOf(candidates);
         }
+
+        /** Returns the balancing group; that of the first candidate that states one. */
+        Optional<String> group() {
+            for (Candidate each : candidates) {
+                if (!each.group().isEmpty()) {
+                    return Optional.of(each.group());
+                }
+            }
+            return Optional.empty();
+        }
     }
 
     /** The holder of a leadership, its lease, and the revision of its record. */

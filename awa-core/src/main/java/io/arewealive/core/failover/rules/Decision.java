@@ -4,6 +4,7 @@ import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** An action that the rules request. Actions are executed in the order in which they are returned. */
 public sealed interface Decision {
@@ -38,8 +39,8 @@ public sealed interface Decision {
      */
     record Release(long number, Duration timeout, String name, long lease, Optional<HeldLease> last) implements Write {}
 
-    /** Creates or updates the candidacy of this node. */
-    record Enter(long number, Duration timeout, String name, Candidate candidate) implements Write {}
+    /** Creates or updates candidacies of this node, by leadership. */
+    record Enter(long number, Duration timeout, SortedMap<String, Candidate> candidacies) implements Write {}
 
     /** Deletes the candidacy of this node. */
     record Withdraw(long number, Duration timeout, String name, Candidate candidate) implements Write {}

@@ -34,6 +34,10 @@ final class HeldLeadership {
     int priority;
     boolean preempt;
     boolean isCandidate = true;
+
+    /** The balancing group; empty for none. */
+    String group = "";
+
     /** Whether a task or a driver on this node needs the leadership. */
     boolean hasWork;
 
@@ -61,7 +65,7 @@ final class HeldLeadership {
     Optional<Long> vacantSince = Optional.empty();
     Optional<Long> pausedUntil = Optional.empty();
     Optional<Long> betterSince = Optional.empty();
-    long writingCandidate;
+    boolean isWritingCandidacy;
     /** The digest of the secret that proves that the work here is stopped, if another process stops it. */
     Supplier<String> exitProofDigest = () -> "";
 
@@ -124,6 +128,11 @@ final class HeldLeadership {
     /** Returns whether the lease is still renewed while work stops: only after a handover, not after a loss. */
     boolean isKept(long nowNanos) {
         return stage == Stage.STOPPING && nowNanos - keptUntilNanos < 0;
+    }
+
+    /** Returns whether this node has claimed or holds the leadership, and is not giving it up. */
+    boolean isTaken() {
+        return stage == Stage.CLAIMING || stage == Stage.HOLDING;
     }
 
     boolean isOver(long nowNanos) {

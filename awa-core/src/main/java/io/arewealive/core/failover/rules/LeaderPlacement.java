@@ -22,9 +22,16 @@ final class LeaderPlacement {
     private final ClusterSnapshot snapshot;
     private final Optional<FormerHolder> before;
     private final Map<NodeId, Long> ranks = new HashMap<>();
+    private final Optional<NodeId> planned;
     private final List<Candidate> order;
 
     LeaderPlacement(String name, ClusterSnapshot snapshot) {
+        this(name, snapshot, Optional.empty());
+    }
+
+    /** @param planned the node to which the {@link GroupPlan} assigns the leadership */
+    LeaderPlacement(String name, ClusterSnapshot snapshot, Optional<NodeId> planned) {
+        this.planned = planned;
         this.name = name;
         this.snapshot = snapshot;
         LeadershipState state = snapshot.leadershipState(name);
@@ -35,6 +42,7 @@ final class LeaderPlacement {
                 .sorted(Comparator.comparing((Candidate each) -> isInMaintenance(each))
                         .thenComparing(this::heldItLast)
                         .thenComparing(Comparator.comparing(Candidate::priority).reversed())
+                        .thenComparing(each -> !isPlanned(each))
                         .thenComparing(this::leadsLog)
                         .thenComparing(this::rank)
                         .thenComparing(Candidate::node))
@@ -43,7 +51,11 @@ final class LeaderPlacement {
 
     /** Returns whether a task or a driver on an available node needs the leadership. Then only such nodes are elected. */
     static boolean someoneHasWork(String name, ClusterSnapshot snapshot) {
-        for (Candidate each : snapshot.leadershipState(name).candidates()) {
+        return someoneHasWork(snapshot.leadershipState(name).candidates(), snapshot);
+    }
+
+    static boolean someoneHasWork(List<Candidate> candidates, ClusterSnapshot snapshot) {
+        for (Candidate each : candidates) {
             if (each.hasWork() && isOnline(each, snapshot)) {
                 return true;
             }
@@ -54,6 +66,10 @@ final class LeaderPlacement {
     /** Returns the candidate that claims the leadership first. */
     Optional<Candidate> first() {
         return order.stream().findFirst();
+    }
+
+    private boolean isPlanned(Candidate each) {
+        return planned.filter(each.node()::equals).isPresent();
     }
 
     /** Returns the number of candidates before this node. A node that is not in the order comes last. */
@@ -81,6 +97,9 @@ final class LeaderPlacement {
             if (each.node().equals(node)) {
                 why.add("priority " + each.priority() + ", " + order.size()
                         + (order.size() == 1 ? " candidate is online" : " candidates are online"));
+                if (isPlanned(each)) {
+                    why.add("it had less than its share of the group " + each.group());
+                }
             } else if (isInMaintenance(each)) {
                 why.add(each.name() + " is in maintenance");
             } else if (heldItLast(each)) {
@@ -97,7 +116,7 @@ final class LeaderPlacement {
         return why;
     }
 
-    private static boolean isOnline(Candidate each, ClusterSnapshot snapshot) {
+    static boolean isOnline(Candidate each, ClusterSnapshot snapshot) {
         ObservedNode node = snapshot.nodes().get(each.node());
         return node != null && node.online();
     }

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,15 +41,19 @@ import java.util.function.Supplier;
  */
 public final class LeadershipRules {
 
-    /** How long a node with a higher priority must be available before this node hands over to it. */
+    /** How long a node with a higher priority, or with less than its share of a group, must be available before this node hands over to it. */
     static final Duration PREEMPTION_DELAY = Duration.ofSeconds(10);
 
-    /** Claims and changes of candidacies wait while so many writes are pending: a claim that is confirmed late is worthless. */
+    /** Claims and withdrawals wait while so many writes are pending: a claim that is confirmed late is worthless. */
     private static final int MAX_PENDING_WRITES = 32;
 
     /** Limit for the leases that one log entry renews. */
     private static final int MAX_LEASES_PER_RENEWAL = 500;
 
+    /** With more leaderships than this, their renewals and candidacies share writes. */
+    private static final int FEW = 4;
+
+    private static final int MAX_CANDIDACIES_PER_WRITE = 200;
     private static final int MAX_GIVEN_UP = 10_000;
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -60,11 +66,13 @@ public final class LeadershipRules {
     private final Map<String, HeldLeadership> leaderships = new TreeMap<>();
     private final Map<Long, PendingWrite> pendingWrites = new HashMap<>();
     private final List<Decision> decisions = new ArrayList<>();
+    private final SortedMap<String, Candidate> entering = new TreeMap<>();
     private final OrphanedLeases orphanedLeases = new OrphanedLeases();
 
     /** The leases that this process has stopped using. Their records may become visible only afterwards. */
     private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
 
+    private Optional<GroupPlan> plan = Optional.empty();
     private LeaseTiming timing;
     private long lastNumber;
     private long nowNanos;
@@ -102,6 +110,11 @@ public final class LeadershipRules {
                 && leadership.stage == Stage.HOLDING; // the former listeners are notified of the loss first
         leadership.hasWork &= leadership.isCandidate;
         leadership.isCandidate = true;
+    }
+
+    /** Sets the balancing group of a leadership; empty for none. */
+    public void setGroup(String name, String group) {
+        find(name, unused -> true).ifPresent(leadership -> leadership.group = group);
     }
 
     /** Sets whether a task or a driver on this node needs this leadership. While such a node is online, others are not elected. */
@@ -196,10 +209,14 @@ public final class LeadershipRules {
         } else if (done.write() instanceof Decision.Renew renew) {
             renewed(renew, done.nanos(), outcome);
         } else if (done.write() instanceof Decision.Enter enter) {
-            find(enter.name(), unused -> true).ifPresent(leadership -> leadership.writingCandidate = 0);
+            enter.candidacies().keySet().forEach(this::candidacyWritten);
         } else if (done.write() instanceof Decision.Withdraw withdraw) {
-            find(withdraw.name(), unused -> true).ifPresent(leadership -> leadership.writingCandidate = 0);
+            candidacyWritten(withdraw.name());
         }
+    }
+
+    private void candidacyWritten(String name) {
+        find(name, unused -> true).ifPresent(leadership -> leadership.isWritingCandidacy = false);
     }
 
     private void claimed(HeldLeadership leadership, PendingWrite claim, Outcome outcome) {
@@ -215,8 +232,9 @@ public final class LeadershipRules {
     }
 
     private void renewed(Decision.Renew renew, long sentNanos, Outcome outcome) {
+        Set<Long> leases = new HashSet<>(renew.leases());
         for (HeldLeadership leadership : leaderships.values()) {
-            if (leadership.stage == Stage.HOLDING && renew.leases().contains(leadership.lease)) {
+            if (leadership.stage == Stage.HOLDING && leases.contains(leadership.lease)) {
                 if (outcome.isDone()) {
                     leadership.renewed(sentNanos, leadership.tenureNanos(timing));
                 } else if (outcome.isRefused(Refusal.LEASE_GONE)) {
@@ -248,6 +266,7 @@ public final class LeadershipRules {
         SortedMap<String, OrphanedLease> left = orphanedLeases.findReleasable(snapshot, nowNanos);
         ClusterSnapshot free = snapshot.without(left.keySet());
         left.forEach((name, each) -> releaseOrphaned(name, each, free));
+        updatePlan(free);
         List<HeldLeadership> due = new ArrayList<>();
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
             updateCandidacy(leadership, snapshot);
@@ -265,12 +284,27 @@ public final class LeadershipRules {
             }
         }
         if (!due.isEmpty()) {
-            renew(due);
+            renew(withSoonDue(due));
         }
+        writeCandidacies();
         leaderships.values().forEach(leadership -> wakeAt(leadership.deadlineNanos(timing, nowNanos)));
         List<Decision> now = List.copyOf(decisions);
         decisions.clear();
         return now;
+    }
+
+    private void updatePlan(ClusterSnapshot snapshot) {
+        boolean hasGroup = false;
+        Map<String, Boolean> own = new HashMap<>();
+        for (HeldLeadership leadership : leaderships.values()) {
+            hasGroup |= !leadership.group.isEmpty();
+            if (!leadership.group.isEmpty() && leadership.stage != Stage.WAITING) {
+                own.put(leadership.name, leadership.isTaken());
+            }
+        }
+        plan = hasGroup && snapshot.complete()
+                ? plan.filter(last -> last.isFor(snapshot, own)).or(() -> Optional.of(new GroupPlan(snapshot, own)))
+                : Optional.empty();
     }
 
     /** Returns when {@link #decide} must be called again, even if nothing changes. */
@@ -320,15 +354,17 @@ public final class LeadershipRules {
         } else if (snapshot.quorum()) {
             long since = leadership.vacantSince.orElse(nowNanos);
             leadership.vacantSince = Optional.of(since);
-            if (!leadership.hasWork && LeaderPlacement.someoneHasWork(leadership.name, snapshot)) {
+            if (pendingWrites.size() >= MAX_PENDING_WRITES
+                    || (!leadership.hasWork && LeaderPlacement.someoneHasWork(leadership.name, snapshot))) {
                 return;
             }
-            var placement = new LeaderPlacement(leadership.name, snapshot);
+            var placement = new LeaderPlacement(
+                    leadership.name, snapshot, plan.flatMap(each -> each.successorOf(leadership.name)));
             long turn =
                     since + timing.claimDelay(placement.turnOf(snapshot.self())).toNanos();
             if (nowNanos - turn < 0) {
                 wakeAt(turn);
-            } else if (pendingWrites.size() < MAX_PENDING_WRITES) {
+            } else {
                 claim(leadership, snapshot, left, placement, wall);
             }
         }
@@ -340,7 +376,7 @@ public final class LeadershipRules {
     }
 
     private void forget(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        if (candidacy(leadership, snapshot).isEmpty() && leadership.writingCandidate == 0) {
+        if (candidacy(leadership, snapshot).isEmpty() && !leadership.isWritingCandidacy) {
             leaderships.remove(leadership.name);
         }
     }
@@ -415,7 +451,11 @@ public final class LeadershipRules {
                 && LeaderPlacement.someoneHasWork(leadership.name, snapshot)) {
             handOver(leadership, "another node has a task for it, and this one has none");
         } else if (isPreempted(leadership, snapshot)) {
-            handOver(leadership, "a node with a higher priority is available");
+            handOver(
+                    leadership,
+                    isExcess(leadership)
+                            ? "it had more than its share of the group " + leadership.group
+                            : "a node with a higher priority is available");
         } else {
             lead(leadership);
             if (nowNanos - leadership.lastAttemptNanos >= timing.renewal().toNanos()) {
@@ -440,7 +480,7 @@ public final class LeadershipRules {
                 && new LeaderPlacement(leadership.name, snapshot)
                         .findBetter(leadership.priority)
                         .isPresent();
-        if (!isBetterAvailable) {
+        if (!isBetterAvailable && !isExcess(leadership)) {
             leadership.betterSince = Optional.empty();
             return false;
         }
@@ -448,6 +488,11 @@ public final class LeadershipRules {
         leadership.betterSince = Optional.of(since);
         wakeAt(since + PREEMPTION_DELAY.toNanos());
         return nowNanos - since >= PREEMPTION_DELAY.toNanos();
+    }
+
+    private boolean isExcess(HeldLeadership leadership) {
+        return !leadership.group.isEmpty()
+                && plan.filter(each -> each.isExcess(leadership.name)).isPresent();
     }
 
     private void handOver(HeldLeadership leadership, String why) {
@@ -492,6 +537,19 @@ public final class LeadershipRules {
         }
     }
 
+    /** Many leases are renewed together, some of them early, because each renewal costs a write and an evaluation of all leaderships. */
+    private List<HeldLeadership> withSoonDue(List<HeldLeadership> due) {
+        if (leaderships.size() <= FEW) {
+            return due;
+        }
+        Set<HeldLeadership> all = new LinkedHashSet<>(due);
+        long halfNanos = timing.renewal().toNanos() / 2;
+        leaderships.values().stream()
+                .filter(each -> each.stage == Stage.HOLDING && nowNanos - each.lastAttemptNanos >= halfNanos)
+                .forEach(all::add);
+        return List.copyOf(all);
+    }
+
     private void renew(List<HeldLeadership> due) {
         due.forEach(leadership -> leadership.lastAttemptNanos = nowNanos);
         for (int from = 0; from < due.size(); from += MAX_LEASES_PER_RENEWAL) {
@@ -506,27 +564,38 @@ public final class LeadershipRules {
 
     /** Creates, updates or deletes the record of this node's candidacy. */
     private void updateCandidacy(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        Optional<Candidate> written = candidacy(leadership, snapshot);
-        if (!snapshot.complete()
-                || !snapshot.quorum()
-                || leadership.writingCandidate != 0
-                || pendingWrites.size() >= MAX_PENDING_WRITES) {
+        if (!snapshot.complete() || !snapshot.quorum() || leadership.isWritingCandidacy) {
             return;
         }
-        var wanted = new Candidate(snapshot.self(), snapshot.name(), leadership.priority, leadership.hasWork);
+        Optional<Candidate> written = candidacy(leadership, snapshot);
+        var wanted = new Candidate(
+                snapshot.self(), snapshot.name(), leadership.priority, leadership.hasWork, leadership.group);
         if (leadership.isCandidate && !written.equals(Optional.of(wanted))) {
-            leadership.writingCandidate = ++lastNumber;
-            write(new Decision.Enter(lastNumber, WRITE_TIMEOUT, leadership.name, wanted));
-        } else if (!leadership.isCandidate && written.isPresent()) {
-            leadership.writingCandidate = ++lastNumber;
-            write(new Decision.Withdraw(lastNumber, WRITE_TIMEOUT, leadership.name, written.get()));
+            leadership.isWritingCandidacy = true;
+            entering.put(leadership.name, wanted);
+            if (leaderships.size() <= FEW || entering.size() == MAX_CANDIDACIES_PER_WRITE) {
+                writeCandidacies();
+            }
+        } else if (!leadership.isCandidate && written.isPresent() && pendingWrites.size() < MAX_PENDING_WRITES) {
+            leadership.isWritingCandidacy = true;
+            write(new Decision.Withdraw(++lastNumber, WRITE_TIMEOUT, leadership.name, written.get()));
+        }
+    }
+
+    private void writeCandidacies() {
+        if (!entering.isEmpty()) {
+            write(new Decision.Enter(++lastNumber, WRITE_TIMEOUT, new TreeMap<>(entering)));
+            entering.clear();
         }
     }
 
     private Optional<Candidate> candidacy(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        return snapshot.leadershipState(leadership.name).candidates().stream()
-                .filter(each -> each.node().equals(snapshot.self()))
-                .findFirst();
+        for (Candidate each : snapshot.leadershipState(leadership.name).candidates()) {
+            if (each.node().equals(snapshot.self())) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 
     private void write(Decision.Write write) {

@@ -1,34 +1,38 @@
 package io.arewealive.core.failover.rules;
 
-import io.arewealive.core.failover.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.node.NodeId;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** Predicts the next leader, by the same rules as the election. */
+/** Predicts the next leaders, by the same rules as the election. */
 public final class Succession {
 
     private Succession() {}
 
-    /**
-     * Returns the name of the node that would take over if the holder were lost now; empty if there is no holder, or no node that could
-     * take over.
-     */
-    public static Optional<String> next(String name, LeadershipState state, Map<NodeId, ObservedNode> neighbours) {
-        return state.held().flatMap(held -> {
-            NodeId holder = held.holder().node();
-            Map<NodeId, ObservedNode> others = new TreeMap<>(neighbours);
+    /** Returns for each leadership the name of the node that would take over if its holder were lost now, if there is such a node. */
+    public static Map<String, String> next(SortedMap<String, LeadershipState> states, Map<NodeId, ObservedNode> nodes) {
+        Map<NodeId, Set<String>> byHolder = new TreeMap<>();
+        states.forEach((name, state) -> state.held()
+                .ifPresent(held -> byHolder.computeIfAbsent(held.holder().node(), unused -> new TreeSet<>())
+                        .add(name)));
+        Map<String, String> next = new HashMap<>();
+        byHolder.forEach((holder, names) -> {
+            Map<NodeId, ObservedNode> others = new TreeMap<>(nodes);
             others.remove(holder);
-            var vacant = new LeadershipState(
-                    Optional.empty(),
-                    state.candidates(),
-                    Optional.of(new FormerHolder(held.holder(), LeadershipEnd.LEASE_EXPIRED)),
-                    Optional.empty());
-            var snapshot = new ClusterSnapshot(holder, "", true, new TreeMap<>(Map.of(name, vacant)), others, true);
-            return new LeaderPlacement(name, snapshot).first().map(Candidate::name);
+            ClusterSnapshot afterLoss = new ClusterSnapshot(holder, "", true, states, others, true).without(names);
+            var plan = new GroupPlan(afterLoss, Map.of());
+            for (String name : names) {
+                new LeaderPlacement(name, afterLoss, plan.successorOf(name))
+                        .first()
+                        .ifPresent(first -> next.put(name, first.name()));
+            }
         });
+        return next;
     }
 }

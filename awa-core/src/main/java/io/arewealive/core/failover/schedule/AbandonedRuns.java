@@ -3,13 +3,10 @@ package io.arewealive.core.failover.schedule;
 import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Records an unknown outcome for runs whose process has ended or whose lease has expired, whether or not this node has their jobs.
@@ -22,50 +19,57 @@ final class AbandonedRuns {
 
     private final long incarnation;
     private final Set<String> endedProcesses = BoundedMap.set(MAX_ENDED_PROCESSES);
-    /** When to repeat each write, by the revision that it replaces. */
-    private final Map<Long, Long> retryNanos = new HashMap<>();
+    private final Agenda agenda;
+    private final WriteLimit limit;
+    private final Map<String, Retry> retries = new HashMap<>();
 
-    AbandonedRuns(long incarnation) {
+    /** When to repeat the write that replaces this revision. */
+    private record Retry(long revision, long nanos) {}
+
+    AbandonedRuns(long incarnation, Agenda agenda, WriteLimit limit) {
+        this.limit = limit;
         this.incarnation = incarnation;
+        this.agenda = agenda;
     }
 
     void processEnded(String exitProofDigest) {
         endedProcesses.add(exitProofDigest);
+        agenda.addAll();
     }
 
-    /**
-     * Returns the writes to send now.
-     *
-     * @param hasLocalRun whether this process has a run of the job with this name
-     */
-    List<JobDecision> decide(JobSnapshot snapshot, Predicate<String> hasLocalRun, long nowNanos) {
-        retryNanos.values().removeIf(nanos -> nowNanos - nanos >= 0);
-        List<JobDecision> writes = new ArrayList<>();
-        snapshot.entries()
-                .forEach((name, entry) -> entry.run().ifPresent(run -> {
-                    if (run.state() != RunState.RUNNING || !snapshot.complete() || hasLocalRun.test(name)) {
-                        return;
-                    }
-                    Optional<RunLease> lease = entry.lease().filter(each -> each.isOf(run));
-                    boolean isOwn =
-                            run.node().equals(snapshot.self()) && (run.start() <= incarnation || lease.isEmpty());
-                    boolean hasExpired = run.isLeased() && entry.lease().isEmpty();
-                    boolean hasEnded = lease.flatMap(RunLease::holder)
-                            .filter(holder -> endedProcesses.contains(holder.exitProofDigest()))
-                            .isPresent();
-                    if ((isOwn || hasExpired || hasEnded)
-                            && retryNanos.putIfAbsent(entry.runRevision(), nowNanos + RETRY_NANOS) == null) {
-                        writes.add(new JobDecision.EndRun(
-                                0,
-                                entry,
-                                run.lost(),
-                                lease.map(RunLease::number).orElse(0L)));
-                    }
-                }));
-        return writes;
+    /** Returns the write to send now for a job of which this process has no run. */
+    Optional<JobDecision> decide(JobEntry entry, JobSnapshot snapshot, long nowNanos) {
+        Retry before = retries.remove(entry.name());
+        ScheduledRun run = entry.run().orElse(null);
+        if (run == null || run.state() != RunState.RUNNING || !snapshot.complete()) {
+            return Optional.empty();
+        }
+        Optional<RunLease> lease = entry.lease().filter(each -> each.isOf(run));
+        boolean isOwn = run.node().equals(snapshot.self()) && (run.start() <= incarnation || lease.isEmpty());
+        boolean hasExpired = run.isLeased() && entry.lease().isEmpty();
+        boolean hasEnded = lease.flatMap(RunLease::holder)
+                .filter(holder -> endedProcesses.contains(holder.exitProofDigest()))
+                .isPresent();
+        if (!isOwn && !hasExpired && !hasEnded) {
+            return Optional.empty();
+        }
+        if (before != null && before.revision() == entry.runRevision() && nowNanos - before.nanos() < 0) {
+            await(entry, before);
+            return Optional.empty();
+        }
+        if (!limit.admits(entry.name(), snapshot.self())) {
+            return Optional.empty();
+        }
+        await(entry, new Retry(entry.runRevision(), nowNanos + RETRY_NANOS));
+        return Optional.of(new JobDecision.EndRun(
+                limit.add(entry.name(), nowNanos, outcome -> {}),
+                entry,
+                run.lost(),
+                lease.map(RunLease::number).orElse(0L)));
     }
 
-    long deadlineNanos() {
-        return retryNanos.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+    private void await(JobEntry entry, Retry retry) {
+        retries.put(entry.name(), retry);
+        agenda.addAt(entry.name(), retry.nanos());
     }
 }

@@ -4,57 +4,54 @@ import io.arewealive.command.Refusal;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the jobs of this node in the cluster, and removes this node from those that it does not have. Runs do not wait for that. */
 final class JobRegistrations {
     private static final int MAX_NODES = 20;
-    private static final int MAX_PENDING = 128;
+
     private static final long RETRY_NANOS = Duration.ofMillis(250).toNanos();
 
-    private final PendingWrites writes;
+    private final Agenda agenda;
+    private final WriteLimit limit;
 
     /** Before when the record of a job is not written again. */
     private final Map<String, Long> notBeforeNanos = new HashMap<>();
 
-    JobRegistrations(PendingWrites writes) {
-        this.writes = writes;
+    JobRegistrations(WriteLimit limit, Agenda agenda) {
+        this.limit = limit;
+        this.agenda = agenda;
     }
 
-    /** @param jobs the jobs that this node has or still runs */
-    List<JobDecision> decide(JobSnapshot snapshot, Map<String, ScheduledJob> jobs, boolean isClosing, long nowNanos) {
-        notBeforeNanos.values().removeIf(nanos -> nowNanos - nanos >= 0);
-        List<JobDecision> decisions = new ArrayList<>();
-        if (isClosing || !snapshot.quorum() || !snapshot.complete()) {
-            return decisions;
+    /** @param job the job, if this node has it or still runs it */
+    Optional<JobDecision> decide(JobEntry entry, @Nullable ScheduledJob job, JobSnapshot snapshot, long nowNanos) {
+        Long notBefore = notBeforeNanos.get(entry.name());
+        if (notBefore != null && nowNanos - notBefore < 0) {
+            agenda.addAt(entry.name(), notBefore);
+            return Optional.empty();
         }
-        for (ScheduledJob job : jobs.values()) {
-            JobEntry entry = snapshot.entry(job.name);
-            if (job.isRegistered && job.writtenOver.isEmpty() && mayWrite(entry) && isOutdated(job, entry, snapshot)) {
-                decisions.add(write(entry, registered(job, entry, snapshot), nowNanos));
-            }
+        notBeforeNanos.remove(entry.name());
+        if (!snapshot.quorum() || !snapshot.complete() || !entry.isReadable()) {
+            return Optional.empty();
         }
-        for (JobEntry entry : snapshot.entries().values()) {
-            entry.job()
-                    .filter(job ->
-                            !jobs.containsKey(entry.name()) && job.nodes().contains(snapshot.self()) && mayWrite(entry))
-                    .ifPresent(job -> decisions.add(
-                            write(entry, job.withNodes(otherNodes(job, snapshot).toList()), nowNanos)));
+        if (job == null) {
+            return entry.job()
+                    .filter(stored ->
+                            stored.nodes().contains(snapshot.self()) && limit.admits(entry.name(), snapshot.self()))
+                    .map(stored -> write(
+                            entry, stored.withNodes(otherNodes(stored, snapshot).toList()), nowNanos));
         }
-        return decisions;
-    }
-
-    long deadlineNanos() {
-        return notBeforeNanos.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
-    }
-
-    private boolean mayWrite(JobEntry entry) {
-        return entry.isReadable() && notBeforeNanos.size() < MAX_PENDING && !notBeforeNanos.containsKey(entry.name());
+        return job.isRegistered
+                        && job.writtenOver.isEmpty()
+                        && isOutdated(job, entry, snapshot)
+                        && limit.admits(job.name, snapshot.self())
+                ? Optional.of(write(entry, registered(job, entry, snapshot), nowNanos))
+                : Optional.empty();
     }
 
     /** Of different definitions, that of the last node counts while that node is online. */
@@ -91,8 +88,10 @@ final class JobRegistrations {
     }
 
     private JobDecision write(JobEntry entry, StoredJob job, long nowNanos) {
-        notBeforeNanos.put(entry.name(), nowNanos + JobDecision.WRITE_TIMEOUT.toNanos());
-        long number = writes.add(outcome -> {
+        long timeoutNanos = nowNanos + JobDecision.WRITE_TIMEOUT.toNanos();
+        notBeforeNanos.put(entry.name(), timeoutNanos);
+        agenda.addAt(entry.name(), timeoutNanos);
+        long number = limit.add(entry.name(), nowNanos, outcome -> {
             if (outcome.isDone() || outcome.isRefused(Refusal.NO_MATCH)) {
                 notBeforeNanos.put(entry.name(), nowNanos + RETRY_NANOS);
             }

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.schedule;
 
+import io.arewealive.core.base.values.PersistentMap;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.DueTimes;
 import io.arewealive.node.NodeId;
@@ -8,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * @param name the name of this node
  * @param complete whether all records have been read
  * @param quorum whether this node is up to date and records can be written
- * @param entries the stored jobs, by name
+ * @param entries the stored jobs, by name; each is parsed when it is first needed
  * @param nodes the node table, including this node
  * @param skippedUntil due times up to this one count as done, because the records of their runs may have been lost
  */
@@ -27,7 +28,7 @@ public record JobSnapshot(
         String name,
         boolean complete,
         boolean quorum,
-        SortedMap<String, JobEntry> entries,
+        PersistentMap<Supplier<JobEntry>> entries,
         Map<NodeId, Member> nodes,
         Instant skippedUntil) {
     /**
@@ -37,8 +38,18 @@ public record JobSnapshot(
      */
     public record Member(String name, NodeState state, boolean isEarlierVersion) {}
 
-    JobEntry entry(String job) {
-        return Optional.ofNullable(entries.get(job)).orElseGet(() -> JobEntry.absent(job));
+    /** Returns whether both differ at most in their jobs. */
+    boolean hasSameCluster(JobSnapshot other) {
+        return complete == other.complete
+                && quorum == other.quorum
+                && nodes.equals(other.nodes)
+                && skippedUntil.equals(other.skippedUntil);
+    }
+
+    /** Returns the records of a job, which may have none. */
+    public JobEntry entry(String job) {
+        Supplier<JobEntry> entry = entries.get(job);
+        return entry == null ? JobEntry.absent(job) : entry.get();
     }
 
     /** Extends the time up to which a job is done by the skipped due times. Without any, a fixed delay does not begin again. */

@@ -18,23 +18,34 @@ import java.util.OptionalLong;
  */
 final class JobWatch {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long BUSY_INTERVAL_NANOS = Duration.ofSeconds(11).toNanos();
 
     /** After a pause or a restart, a run is overdue for a moment. */
     private static final long HOLD_NANOS = Duration.ofSeconds(3).toNanos();
+
+    /** Thousands of overdue jobs must not keep the cluster so busy with their alerts that they stay overdue. */
+    private static final int MAX_PENDING_ALERTS = 100;
 
     /** Since when each alert has been seen and not published. */
     private Map<String, Long> pendingSinceNanos = Map.of();
 
     private OptionalLong lastNanos = OptionalLong.empty();
+    private boolean isPostponed;
 
-    List<JobDecision> decide(JobSnapshot snapshot, long nowNanos, Instant wall) {
-        if (lastNanos.isPresent() && nowNanos - lastNanos.getAsLong() < INTERVAL_NANOS) {
+    /** @param isBusy whether runs are being begun or ended, which a look at all jobs would delay */
+    List<JobDecision> decide(JobSnapshot snapshot, boolean isBusy, long nowNanos, Instant wall) {
+        long interval = isBusy && pendingSinceNanos.isEmpty() ? BUSY_INTERVAL_NANOS : INTERVAL_NANOS;
+        if (lastNanos.isPresent() && nowNanos - lastNanos.getAsLong() < interval) {
+            isPostponed = isBusy;
             return List.of();
         }
         lastNanos = OptionalLong.of(nowNanos);
+        isPostponed = false;
         Map<String, Long> pending = new HashMap<>();
         List<JobDecision> writes = new ArrayList<>();
-        for (JobEntry entry : snapshot.entries().values()) {
+        for (var jobs = snapshot.entries().values().iterator();
+                jobs.hasNext() && pending.size() < MAX_PENDING_ALERTS; ) {
+            JobEntry entry = jobs.next().get();
             if (!snapshot.quorum() || !snapshot.complete() || entry.job().isEmpty()) {
                 continue;
             }
@@ -77,8 +88,11 @@ final class JobWatch {
                 : job.problem().map(text -> JobEvents.problem(job.name(), job.state(), text));
     }
 
-    /** Without a pending alert, the regular evaluations of the rules are sufficient. */
+    /** Without a pending alert or a postponed look, the regular evaluations of the rules are sufficient. */
     long deadlineNanos() {
-        return pendingSinceNanos.isEmpty() ? Long.MAX_VALUE : lastNanos.orElseThrow() + INTERVAL_NANOS;
+        if (!pendingSinceNanos.isEmpty()) {
+            return lastNanos.orElseThrow() + INTERVAL_NANOS;
+        }
+        return isPostponed ? lastNanos.orElseThrow() + BUSY_INTERVAL_NANOS : Long.MAX_VALUE;
     }
 }

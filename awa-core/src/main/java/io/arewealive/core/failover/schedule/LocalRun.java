@@ -100,6 +100,10 @@ final class LocalRun {
 
     /** Its task was never called, so another node can run this due time even if the job runs at most once. */
     void declined(Instant now) {
+        if (interruption.filter(cause -> cause != Interruption.STOPPED).isPresent()) {
+            ended(Optional.empty(), now);
+            return;
+        }
         run = run.endedAs(
                 Optional.of("the job was removed from this node before it started"),
                 run.attempt().repeatedAt(Optional.of(now)),

@@ -9,11 +9,20 @@ import java.util.function.Consumer;
 /** The writes of the rules whose outcome is needed. */
 final class PendingWrites {
     private final Map<Long, Consumer<Outcome>> handlers = new HashMap<>();
+    private final Agenda agenda;
     private long lastNumber;
 
-    /** Returns the number of a new write. */
-    long add(Consumer<Outcome> handler) {
-        handlers.put(++lastNumber, handler);
+    PendingWrites(Agenda agenda) {
+        this.agenda = agenda;
+    }
+
+    boolean isEmpty() {
+        return handlers.isEmpty();
+    }
+
+    /** Returns the number of a new write. Its job is evaluated after the outcome. */
+    long add(String job, Consumer<Outcome> handler) {
+        handlers.put(++lastNumber, handler.andThen(outcome -> agenda.add(job)));
         return lastNumber;
     }
 

@@ -10,11 +10,14 @@ import io.arewealive.internal.RunHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
@@ -32,22 +35,32 @@ import java.util.function.LongPredicate;
 public final class ScheduleRules {
 
     private static final Duration BROKEN_RETRY_DELAY = Duration.ofMinutes(1);
-    private static final Duration MAX_WAIT = Duration.ofDays(1);
+
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
     private static final int MAX_EARLIER_RUNS = 2_000;
 
     private final long incarnation;
-    private final Map<String, ScheduledJob> jobs = new TreeMap<>();
+    private final Map<String, ScheduledJob> jobs = new LinkedHashMap<>();
     private final String exitProofDigest;
     private final AbandonedRuns abandonedRuns;
-    private final PendingWrites writes = new PendingWrites();
-    private final JobRegistrations registrations = new JobRegistrations(writes);
+    private final Agenda agenda = new Agenda();
+    private final PendingWrites writes = new PendingWrites(agenda);
+    private final WriteLimit runWrites = new WriteLimit(writes);
+    private final WriteLimit otherWrites = new WriteLimit(writes);
+    private final JobRegistrations registrations = new JobRegistrations(otherWrites, agenda);
+    private final ScheduleConflicts conflicts = new ScheduleConflicts();
+
+    /** The jobs that wait for the claim of another node, or for a run without a lease. */
+    private final Set<String> waitingForOthers = new HashSet<>();
+
     private final JobWatch watch = new JobWatch();
     private final List<JobDecision> decisions = new ArrayList<>();
 
     private long deadline = Long.MAX_VALUE;
+    private int simultaneous;
     private boolean isWaitingForOthers;
     private boolean isClosing;
+    private OptionalLong leasesLostAt = OptionalLong.empty();
 
     private LeaseTiming leadershipTiming;
 
@@ -61,7 +74,7 @@ public final class ScheduleRules {
     public ScheduleRules(long start, String exitProofDigest, LeaseTiming timing) {
         this.incarnation = start;
         this.exitProofDigest = exitProofDigest;
-        this.abandonedRuns = new AbandonedRuns(start);
+        this.abandonedRuns = new AbandonedRuns(start, agenda, otherWrites);
         this.leadershipTiming = timing;
     }
 
@@ -87,6 +100,7 @@ public final class ScheduleRules {
         job.isAnnounced = false;
         job.stopNanos = OptionalLong.empty();
         job.notBeforeNanos = Optional.empty();
+        agenda.add(name);
     }
 
     /** Reports that the process with this exit proof has ended, so that the leases of its runs can be released. */
@@ -96,8 +110,17 @@ public final class ScheduleRules {
         }
     }
 
+    /** Reports the latest time at which the cluster may have forgotten its leases. */
+    public void leasesLostAt(OptionalLong nanos) {
+        if (!nanos.equals(leasesLostAt)) {
+            leasesLostAt = nanos;
+            nanos.ifPresent(lost -> leasesLost(time -> lost - time >= 0));
+        }
+    }
+
     /** Reports for which times the cluster may have forgotten the leases that existed then. */
     public void leasesLost(LongPredicate nanos) {
+        agenda.addAll();
         for (ScheduledJob job : jobs.values()) {
             // A recovery may apply a claim that had failed, with a token that another node has used.
             if (job.claim.filter(claim -> nanos.test(claim.sentNanos())).isPresent()) {
@@ -115,6 +138,7 @@ public final class ScheduleRules {
 
     /** Removes a job from this node. */
     public void withdraw(String name, long nowNanos) {
+        agenda.add(name);
         Optional.ofNullable(jobs.get(name))
                 .ifPresent(job -> job.withdraw(timeAfterRemoval(job.definition.options()), nowNanos));
     }
@@ -122,6 +146,7 @@ public final class ScheduleRules {
     /** Removes all jobs from this node, which stops. */
     public void withdrawAll(long nowNanos) {
         isClosing = true;
+        agenda.addAll();
         for (ScheduledJob job : jobs.values()) {
             job.withdraw(
                     job.definition.options().stopTimeout().or(() -> Optional.of(JobOptions.DEFAULT_STOP_TIMEOUT)),
@@ -132,11 +157,13 @@ public final class ScheduleRules {
     /** Reports that a run on this node has ended, and what it has thrown. */
     public void ended(String name, Optional<String> thrown, Instant now) {
         localRun(name).ifPresent(local -> local.ended(thrown, now));
+        agenda.add(name);
     }
 
-    /** Reports that a run was not started, because its job had just been removed. */
+    /** Reports that a run was not started, because it was interrupted first or its job had just been removed. */
     public void declined(String name, Instant now) {
         localRun(name).ifPresent(local -> local.declined(now));
+        agenda.add(name);
     }
 
     /** Reports the outcome of a write. */
@@ -150,24 +177,18 @@ public final class ScheduleRules {
      * @param wall the wall-clock time, which determines what is due
      */
     public List<JobDecision> decide(JobSnapshot snapshot, long nowNanos, Instant wall) {
-        deadline = Long.MAX_VALUE;
-        isWaitingForOthers =
-                !snapshot.quorum() && !(jobs.isEmpty() && snapshot.entries().isEmpty());
-        for (ScheduledJob job : List.copyOf(jobs.values())) {
-            try {
-                decide(job, snapshot.entry(job.name), snapshot, nowNanos, wall);
-            } catch (RuntimeException e) { // the schedule or the stored due time may be beyond the calendar
-                job.notBeforeNanos = Optional.of(nowNanos + BROKEN_RETRY_DELAY.toNanos());
-                job.notBeforeNanos.ifPresent(this::wakeAt);
-                decisions.add(new JobDecision.BrokenJob(job.name, e));
-            }
-        }
-        decisions.addAll(abandonedRuns.decide(snapshot, name -> localRun(name).isPresent(), nowNanos));
-        decisions.addAll(registrations.decide(snapshot, jobs, isClosing, nowNanos));
-        decisions.addAll(watch.decide(snapshot, nowNanos, wall));
-        wakeAt(abandonedRuns.deadlineNanos());
-        wakeAt(registrations.deadlineNanos());
-        wakeAt(watch.deadlineNanos());
+        Set<String> due = agenda.take(snapshot, jobs, nowNanos, wall);
+        simultaneous = due.size();
+        Consumer<String> evaluate = name -> evaluate(snapshot.entry(name), snapshot, nowNanos, wall);
+        runWrites.resume(evaluate, nowNanos);
+        otherWrites.resume(evaluate, nowNanos);
+        due.forEach(evaluate);
+        agenda.evaluated();
+        decisions.addAll(watch.decide(
+                snapshot, !writes.isEmpty() || !decisions.isEmpty() || agenda.hasShortWaits(), nowNanos, wall));
+        deadline = Math.min(agenda.deadlineNanos(nowNanos, wall), watch.deadlineNanos());
+        boolean hasJobs = !jobs.isEmpty() || !snapshot.entries().isEmpty();
+        isWaitingForOthers = !waitingForOthers.isEmpty() || (hasJobs && !snapshot.quorum());
         List<JobDecision> now = List.copyOf(decisions);
         decisions.clear();
         return now;
@@ -190,6 +211,29 @@ public final class ScheduleRules {
 
     private Optional<LocalRun> localRun(String name) {
         return Optional.ofNullable(jobs.get(name)).flatMap(job -> job.localRun);
+    }
+
+    private void evaluate(JobEntry entry, JobSnapshot snapshot, long nowNanos, Instant wall) {
+        String name = entry.name();
+        agenda.cancel(name);
+        waitingForOthers.remove(name);
+        ScheduledJob job = jobs.get(name);
+        if (job != null) {
+            try {
+                decide(job, entry, snapshot, nowNanos, wall);
+            } catch (RuntimeException e) { // the schedule or the stored due time may be beyond the calendar
+                job.notBeforeNanos = Optional.of(nowNanos + BROKEN_RETRY_DELAY.toNanos());
+                agenda.addAt(name, job.notBeforeNanos.get());
+                decisions.add(new JobDecision.BrokenJob(name, e));
+            }
+            conflicts.update(job, entry, snapshot);
+        }
+        if (job == null || job.localRun.isEmpty()) {
+            abandonedRuns.decide(entry, snapshot, nowNanos).ifPresent(decisions::add);
+        }
+        if (!isClosing) {
+            registrations.decide(entry, jobs.get(name), snapshot, nowNanos).ifPresent(decisions::add);
+        }
     }
 
     private void decide(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, long nowNanos, Instant wall) {
@@ -244,7 +288,7 @@ public final class ScheduleRules {
      */
     private boolean awaitsRunWithoutLease(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, long nowNanos) {
         Optional<ScheduledRun> running = entry.run().filter(run -> run.state() == RunState.RUNNING);
-        isWaitingForOthers |= running.isPresent();
+        running.ifPresent(run -> waitingForOthers.add(job.name));
         if (running.isEmpty()
                 || running.get().isLeased()
                 || snapshot.isOnline(running.get().node())) {
@@ -257,7 +301,7 @@ public final class ScheduleRules {
         if (nowNanos - until >= 0) {
             return false;
         }
-        wakeAt(until);
+        agenda.addAt(job.name, until);
         return true;
     }
 
@@ -280,7 +324,7 @@ public final class ScheduleRules {
             if (hasLease) {
                 decisions.add(new JobDecision.ReleaseRun(0, local.token));
             }
-            wakeAt(nowNanos);
+            agenda.addAt(job.name, nowNanos);
         } else if (!isWriting(job, entry, nowNanos)) {
             decisions.add(new JobDecision.EndRun(
                     beginWrite(job, entry.runRevision(), nowNanos), entry, local.run(), hasLease ? local.token : 0));
@@ -298,15 +342,14 @@ public final class ScheduleRules {
             return;
         }
         if (local.lease.takeRenewal(nowNanos)) {
-            long number = writes.add(outcome -> {
+            long number = writes.add(job.name, outcome -> {
                 if (outcome.isDone()) {
                     local.lease.renewed(nowNanos);
                 }
             });
             decisions.add(new JobDecision.RenewRun(number, local.token));
         }
-        wakeAt(local.lease.deadlineNanos(nowNanos));
-        wakeAt(local.deadlineNanos());
+        agenda.addAt(job.name, Math.min(local.lease.deadlineNanos(nowNanos), local.deadlineNanos()));
     }
 
     /** Returns whether a write is pending, or was made so recently that its result may not be visible yet. */
@@ -315,7 +358,7 @@ public final class ScheduleRules {
             return true;
         }
         job.notBeforeNanos = job.notBeforeNanos.filter(nanos -> nowNanos - nanos < 0);
-        job.notBeforeNanos.ifPresent(this::wakeAt);
+        job.notBeforeNanos.ifPresent(nanos -> agenda.addAt(job.name, nanos));
         return job.notBeforeNanos.isPresent();
     }
 
@@ -336,10 +379,16 @@ public final class ScheduleRules {
             ScheduledJob job, JobEntry entry, NextRun next, JobSnapshot snapshot, long nowNanos, Instant wall) {
         // The due time of a request can lie ahead of this clock, and then its start moves with the clock.
         boolean hasTurn = !next.at().isAfter(wall) && !next.due().isAfter(wall);
-        Instant turn = hasTurn ? next.at().plus(ClaimOrder.delay(job.name, next, snapshot)) : next.at();
+        job.simultaneous = hasTurn ? Math.max(job.simultaneous, simultaneous) : 0;
+        Instant turn = hasTurn
+                ? next.at().plus(ClaimOrder.delay(entry, job.definition.times(), next, snapshot, job.simultaneous))
+                : next.at();
         if (wall.isBefore(turn)) {
-            wakeAt(turn, wall, nowNanos);
-        } else if (snapshot.quorum()) {
+            agenda.addAt(job.name, turn);
+            if (hasTurn) {
+                waitingForOthers.add(job.name);
+            }
+        } else if (snapshot.quorum() && runWrites.admits(job.name, turn.toEpochMilli())) {
             RunHistory earlier = snapshot.observedRun(entry)
                     .map(last -> last.history(job.name))
                     .orElse(RunHistory.EMPTY);
@@ -375,22 +424,8 @@ public final class ScheduleRules {
      * Returns the jobs for which available nodes have different schedules, with a description. Each of these nodes runs the job at its own
      * due times.
      */
-    public Map<String, String> conflicts(JobSnapshot snapshot) {
-        Map<String, String> conflicts = new TreeMap<>();
-        for (ScheduledJob job : jobs.values()) {
-            String schedule = job.definition.stored().schedule();
-            snapshot.entry(job.name)
-                    .run()
-                    .filter(run -> job.isRegistered && !run.schedule().equals(schedule))
-                    .filter(run ->
-                            !run.node().equals(snapshot.self()) && run.due().isAfter(job.definition.since()))
-                    .filter(run -> snapshot.isOnline(run.node()))
-                    .ifPresent(run -> conflicts.put(
-                            job.name,
-                            run.name() + " uses \"" + run.schedule() + "\", " + snapshot.name() + " uses \"" + schedule
-                                    + "\""));
-        }
-        return conflicts;
+    public Map<String, String> conflicts() {
+        return conflicts.byJob();
     }
 
     /** Returns the number of a new write that replaces this revision. */
@@ -398,14 +433,6 @@ public final class ScheduleRules {
         job.writtenOver = Optional.of(revision);
         job.notBeforeNanos = Optional.of(nowNanos + RETRY_DELAY.toNanos());
         // Successful or unknown, the record decides.
-        return writes.add(outcome -> job.writtenOver = Optional.empty());
-    }
-
-    private void wakeAt(Instant time, Instant wall, long nowNanos) {
-        wakeAt(nowNanos + (time.isAfter(wall.plus(MAX_WAIT)) ? MAX_WAIT : Duration.between(wall, time)).toNanos());
-    }
-
-    private void wakeAt(long nanos) {
-        deadline = Math.min(deadline, nanos);
+        return runWrites.add(job.name, nowNanos, outcome -> job.writtenOver = Optional.empty());
     }
 }

@@ -24,6 +24,9 @@ final class ScheduledJob {
     Optional<ScheduledRun> lastLocalRun = Optional.empty();
     boolean isAnnounced;
 
+    /** How many jobs were evaluated together when this one became due; 0 until then. */
+    int simultaneous;
+
     /** When to interrupt the run of a job that was removed from this node. */
     OptionalLong stopNanos = OptionalLong.empty();
 

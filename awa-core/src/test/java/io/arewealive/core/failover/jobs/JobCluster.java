@@ -150,7 +150,7 @@ final class JobCluster {
     }
 
     void expireLease() {
-        store.expire(b.snapshot().entries().get(JOB).lease().orElseThrow().number(), 0, WRITER);
+        store.expire(b.snapshot().entry(JOB).lease().orElseThrow().number(), 0, WRITER);
     }
 
     JobSection shown() {

@@ -81,7 +81,7 @@ class MissedRunsTest {
         b.register(Schedule.every(Duration.ofHours(1)), DEFAULT);
         cluster.runAt(1);
         b.succeed();
-        assertEquals(Map.of(JOB, "b uses \"every 1h\", a uses \"0 2 * * * Z\""), a.rules.conflicts(a.snapshot()));
+        assertEquals(Map.of(JOB, "b uses \"every 1h\", a uses \"0 2 * * * Z\""), a.rules.conflicts());
         assertEquals("every 1h", cluster.job().schedule());
         b.state = NodeState.LEFT;
         cluster.run(500);

@@ -81,7 +81,9 @@ class LeadershipRulesTest {
                 rules.enter("report", 0, false);
                 var state = new ClusterSnapshot.LeadershipState(
                         Optional.empty(),
-                        List.of(new Candidate(SELF, "db-1", 5, false), new Candidate(other, "db-2", 0, hasWork)),
+                        List.of(
+                                new Candidate(SELF, "db-1", 5, false, ""),
+                                new Candidate(other, "db-2", 0, hasWork, "")),
                         Optional.empty(),
                         Optional.empty());
                 var snapshot = new ClusterSnapshot(

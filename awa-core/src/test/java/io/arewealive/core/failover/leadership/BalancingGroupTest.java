@@ -1,0 +1,271 @@
+package io.arewealive.core.failover.leadership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.keyvalue.WriteContext;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.rules.ClusterSnapshot;
+import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.core.failover.rules.Decision;
+import io.arewealive.core.failover.rules.LeadershipRules;
+import io.arewealive.core.failover.rules.LeaseTiming;
+import io.arewealive.core.failover.rules.Succession;
+import io.arewealive.core.records.RecordCache;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.node.NodeId;
+import io.arewealive.testkit.Effort;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The rules of several nodes and the real store in virtual time. Writes and stops take random times. */
+class BalancingGroupTest {
+
+    private static final LeaseTiming TIMING = new LeaseTiming(Duration.ofSeconds(2));
+    private static final long STEP_NANOS = Duration.ofMillis(5).toNanos();
+
+    private final KvState store = new KvState();
+    private final RecordCache records = new RecordCache();
+    private final List<Instance> instances = new ArrayList<>();
+    private final Map<String, Instance> leaders = new TreeMap<>();
+    private final TreeMap<Long, List<Runnable>> agenda = new TreeMap<>();
+    private Random random = new Random(1);
+    private int partitions = 64;
+    private long nanos;
+    private int elections;
+    private int renewals;
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void sharesStayEvenWithTheFewestMovesWhileInstancesComeAndGo(int seed) {
+        random = new Random(seed);
+        partitions = seed % 8 == 0 ? 300 : 1 + random.nextInt(70);
+        start();
+        run(12);
+        for (int change = 0; change < 8; change++) {
+            int needed;
+            elections = 0;
+            if (instances.size() == 1 || random.nextInt(3) > 0) {
+                start();
+                needed = partitions / instances.size();
+            } else {
+                Instance leaving = instances.get(random.nextInt(instances.size()));
+                needed = leaving.count();
+                leaving.end(random.nextBoolean());
+            }
+            run(25);
+
+            assertEven();
+            assertEquals(needed, elections, "moves of change " + change);
+        }
+    }
+
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, Effort.of(5, 100));
+    }
+
+    @Test
+    void instanceThatStaysOnlyBrieflyMovesNothing() {
+        Instance first = start();
+        run(1);
+        Instance second = start();
+        run(9);
+        second.end(true);
+        run(15);
+
+        assertEquals(64, first.count());
+        assertEquals(64, elections);
+    }
+
+    @Test
+    void nodesInMaintenanceWithLowerPriorityWithoutTaskOrWithoutTheGroupGetNone() {
+        Instance first = start();
+        run(1);
+        start().isInMaintenance = true;
+        start().forAll((rules, name) -> rules.enter(name, -1, false));
+        start().forAll((rules, name) -> rules.hasWork(name, false));
+        start().forAll((rules, name) -> rules.setGroup(name, ""));
+        run(25);
+
+        assertEquals(64, first.count());
+        assertEquals(64, elections);
+    }
+
+    @Test
+    void eachGroupIsEvenByItself() {
+        BiConsumer<LeadershipRules, String> twoGroups =
+                (rules, name) -> rules.setGroup(name, name.length() == 2 ? "ten" : "rest");
+        start().forAll(twoGroups);
+        run(1);
+        Instance second = start();
+        second.forAll(twoGroups);
+        run(12);
+
+        assertEquals(32, second.count());
+        assertEquals(
+                5,
+                IntStream.range(0, 10)
+                        .filter(n -> leaders.get("p" + n) == second)
+                        .count());
+    }
+
+    @Test
+    void leadershipDoesNotReturnToTheNodeThatResigned() {
+        start();
+        start();
+        run(25);
+        Instance failing = leaders.get("p0");
+
+        failing.after(0, () -> failing.rules.resign("p0", Duration.ofSeconds(1), nanos));
+        run(25);
+
+        assertNotSame(failing, leaders.get("p0"));
+        assertEven();
+    }
+
+    @Test
+    void predictedSuccessorsTakeOver() {
+        Instance lost = start();
+        start();
+        start();
+        run(25);
+        Map<String, String> next = Succession.next(
+                lost.snapshot().leadershipStates(), lost.snapshot().nodes());
+        next.keySet().removeIf(name -> leaders.get(name) != lost);
+
+        lost.end(true);
+        run(1);
+
+        assertTrue(next.size() >= 21);
+        next.forEach((name, node) -> assertEquals(node, leaders.get(name).name));
+    }
+
+    @Test
+    void manyLeasesShareTheirRenewals() {
+        partitions = 300;
+        start();
+        run(5);
+
+        renewals = 0;
+        run(9);
+
+        assertTrue(renewals <= 40, renewals + " writes in 20 intervals");
+    }
+
+    private void assertEven() {
+        List<Integer> counts = instances.stream().map(Instance::count).toList();
+        assertEquals(partitions, leaders.size());
+        assertTrue(Collections.max(counts) - Collections.min(counts) <= 1, counts::toString);
+    }
+
+    private Instance start() {
+        var instance = new Instance();
+        instance.forAll((rules, name) -> {
+            rules.enter(name, 0, false);
+            rules.setGroup(name, "queue");
+            rules.hasWork(name, true);
+        });
+        instances.add(instance);
+        return instance;
+    }
+
+    private void run(int seconds) {
+        for (long end = nanos + Duration.ofSeconds(seconds).toNanos(); nanos < end; nanos += STEP_NANOS) {
+            while (!agenda.isEmpty() && agenda.firstKey() <= nanos) {
+                agenda.pollFirstEntry().getValue().forEach(Runnable::run);
+            }
+            instances.forEach(Instance::decide);
+        }
+    }
+
+    private final class Instance {
+
+        final NodeId id = new NodeId(new UUID(random.nextLong(), 1));
+        final String name = id.toString();
+        final LeadershipRules rules = new LeadershipRules(1, name, TIMING);
+        boolean isInMaintenance;
+        long seenRevision = -1;
+
+        void forAll(BiConsumer<LeadershipRules, String> action) {
+            IntStream.range(0, partitions).forEach(number -> action.accept(rules, "p" + number));
+        }
+
+        int count() {
+            return Collections.frequency(leaders.values(), this);
+        }
+
+        void end(boolean isKilled) {
+            if (isKilled) {
+                leaders.values().removeIf(this::equals);
+                instances.forEach(other -> other.after(3, () -> other.rules.processEnded(name)));
+            } else {
+                after(0, () -> forAll(LeadershipRules::withdraw));
+                run(2);
+            }
+            instances.remove(this);
+        }
+
+        ClusterSnapshot snapshot() {
+            Map<NodeId, ObservedNode> nodes = new TreeMap<>();
+            instances.forEach(
+                    each -> nodes.put(each.id, new ObservedNode(each.name, true, false, each.isInMaintenance)));
+            return new ClusterSnapshot(
+                    id, name, true, LeadershipStates.of(records.snapshot()).leaderships(), nodes, true);
+        }
+
+        void decide() {
+            if (seenRevision != records.revision() || rules.deadlineNanos() <= nanos) {
+                seenRevision = records.revision();
+                rules.decide(snapshot(), nanos, Instant.EPOCH).forEach(this::execute);
+            }
+        }
+
+        void execute(Decision decision) {
+            if (decision instanceof Decision.Lead lead) {
+                Instance before = leaders.put(lead.name(), this);
+                assertTrue(before == null || before == this, "two leaders");
+                elections += before == null ? 1 : 0;
+            } else if (decision instanceof Decision.Stop stop) {
+                after(20, () -> {
+                    leaders.remove(stop.name());
+                    rules.stopped(stop.name(), stop.token(), nanos);
+                });
+            } else if (decision instanceof Decision.Write write) {
+                renewals += write instanceof Decision.Renew ? 1 : 0;
+                after(4, () -> rules.written(write.number(), apply(LeadershipCommands.command(write)), nanos));
+            }
+        }
+
+        Outcome apply(Command command) {
+            KvWrite write =
+                    command instanceof Command.WriteAndPublish both ? both.write() : ((Command.Write) command).write();
+            var context = new WriteContext(KvKeys.ownAuthor(name), 0, 1 << 20, records::changed, lease -> {});
+            return store.apply(write, context).outcome(CommandId.madeAt(0), false);
+        }
+
+        void after(int maxSteps, Runnable action) {
+            agenda.computeIfAbsent(nanos + random.nextInt(maxSteps + 1) * STEP_NANOS, unused -> new ArrayList<>())
+                    .add(() -> {
+                        action.run();
+                        seenRevision = -1;
+                    });
+        }
+    }
+}
