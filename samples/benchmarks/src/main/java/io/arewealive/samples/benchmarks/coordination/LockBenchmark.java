@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public final class LockBenchmark {
 
     private static final int THREADS = 64;
-    private static final Duration WARM_UP = Duration.ofSeconds(12);
+    private static final Duration WARM_UP = Duration.ofSeconds(20);
     private static final Duration ROUND = Duration.ofSeconds(1);
 
     private final BenchmarkContext context;
