@@ -58,7 +58,11 @@ public final class CallbackPool implements AutoCloseable {
         execute(threadName, loader, work, null);
     }
 
-    /** @param onNoThread is called in place of the work if no thread can be started for it; null to wait for one */
+    /**
+     * Runs a call that need not wait for a thread.
+     *
+     * @param onNoThread is called in place of the work if no thread can be started for it; null to wait for one
+     */
     public void execute(
             String threadName, @Nullable ClassLoader loader, Runnable work, @Nullable Consumer<Throwable> onNoThread) {
         synchronized (this) {
