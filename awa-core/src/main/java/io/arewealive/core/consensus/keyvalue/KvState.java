@@ -16,6 +16,8 @@ import io.arewealive.kv.KvWrite;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -494,12 +496,13 @@ public final class KvState implements KvView {
         int count = in.count(MAX_KEYS);
         long bytes = 0;
         long ownBytes = 0;
+        Deque<KvEntry> descending = new ArrayDeque<>();
         for (int i = 0; i < count; i++) {
             String key = in.text(KvKeys.MAX_BYTES);
             long written = in.i64();
             long lease = in.i64();
             var entry = new KvEntry(key, KvCodec.readValue(in), written, lease);
-            state.keys.put(key, entry);
+            descending.push(entry);
             bytes += KvKeys.isOwn(key) ? 0 : size(key, entry.value());
             ownBytes += KvKeys.isOwn(key) ? size(key, entry.value()) : 0;
             Lease holder = state.leases.get(lease);
@@ -507,6 +510,8 @@ public final class KvState implements KvView {
                 holder.keys.add(key);
             }
         }
+        // A skip list needs the fewest comparisons for a key at its front.
+        descending.forEach(entry -> state.keys.put(entry.key(), entry));
         state.totals = new Totals(revision, count, bytes, ownBytes, state.leases.size(), lastLease);
         return state;
     }
