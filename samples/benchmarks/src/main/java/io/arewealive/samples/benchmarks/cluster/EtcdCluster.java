@@ -54,7 +54,7 @@ public final class EtcdCluster implements AutoCloseable {
 
     private record MemberAddress(String name, Path directory, int clientPort, int peerPort) {}
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
     private static final Pattern ELECTED = Pattern.compile("elected leader");
     private static final int BATCH = 100;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

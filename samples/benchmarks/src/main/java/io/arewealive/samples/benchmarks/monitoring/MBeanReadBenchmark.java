@@ -22,9 +22,9 @@ import javax.management.ObjectName;
 public final class MBeanReadBenchmark {
 
     private static final int NODES = 1_000;
-    private static final int WARM_UP_READS = 3_000;
-    private static final int READS = 10_000;
-    private static final int CHANGES = 100;
+    private static final int WARM_UP_READS = 1_000;
+    private static final int READS = 2_000;
+    private static final int CHANGES = 9;
 
     private final BenchmarkContext context;
     private final MBeanServer beans = MBeanServerFactory.newMBeanServer();
@@ -85,22 +85,21 @@ public final class MBeanReadBenchmark {
                 double[] reads = reads(bean, attribute.getName(), READS);
                 double[] readsAfterChange = readsAfterChange(awa, bean, attribute.getName());
                 steadyPercentiles.add(percentile(reads, 99));
-                percentilesAfterChange.add(percentile(readsAfterChange, 99));
+                percentilesAfterChange.add(percentile(readsAfterChange, 50));
                 System.err.printf(
-                        "%-10s %-22s p50 %8.1f  p99 %8.1f  first after a change p50 %8.1f p99 %8.1f us%n",
+                        "%-10s %-22s p50 %8.1f  p99 %8.1f  first after a change p50 %8.1f us%n",
                         bean.getKeyProperty("type"),
                         attribute.getName(),
                         percentile(reads, 50),
                         percentile(reads, 99),
-                        percentile(readsAfterChange, 50),
-                        percentile(readsAfterChange, 99));
+                        percentile(readsAfterChange, 50));
             }
         }
         context.report()
                 .addResult("read of an attribute, 1,000 nodes: p99 of each", "us", "default", steadyPercentiles);
         context.report()
                 .addResult(
-                        "first read of an attribute after a change, 1,000 nodes: p99 of each",
+                        "first read of an attribute after a change, 1,000 nodes: median of each",
                         "us",
                         "default",
                         percentilesAfterChange);

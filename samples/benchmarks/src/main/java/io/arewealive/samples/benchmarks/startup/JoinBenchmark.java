@@ -5,6 +5,7 @@ import io.arewealive.samples.benchmarks.cluster.AwaServerProcess;
 import io.arewealive.samples.benchmarks.cluster.DataSeeder;
 import io.arewealive.samples.benchmarks.cluster.EtcdCluster;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.CpuMonitor;
 import io.arewealive.samples.benchmarks.harness.Wait;
 import io.arewealive.samples.benchmarks.report.BenchmarkResult;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
@@ -23,7 +24,10 @@ import java.util.function.Predicate;
 public final class JoinBenchmark {
 
     private static final int ENTRIES = 100_000;
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
+
+    /** More frequent requests would take much of the CPU time from the copy. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
+
     private final BenchmarkContext context;
 
     public JoinBenchmark(BenchmarkContext context) {
@@ -107,6 +111,7 @@ public final class JoinBenchmark {
             String serverName = "more-" + i;
             try (var joining =
                     AwaServerProcess.onLoopback(context, context.createDirectory("awa"), serverName, profile)) {
+                CpuMonitor.awaitIdle();
                 long begin = System.nanoTime();
                 joining.start("--join", cluster.first().address());
                 joinTimes.add(Wait.millis(begin, awaitCurrent(joining, cluster.first(), hasAll)));
@@ -160,6 +165,7 @@ public final class JoinBenchmark {
             etcd.startAll();
             etcd.writeKeys(keys);
             for (int i = 0; i < context.rounds(); i++) {
+                CpuMonitor.awaitIdle();
                 times.add(etcd.measureJoin(i));
             }
         }
