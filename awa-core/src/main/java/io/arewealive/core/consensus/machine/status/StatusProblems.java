@@ -99,7 +99,8 @@ public final class StatusProblems {
         epochs.addProblems(found);
         twoNodeQuorum.problem().ifPresent(found::add);
         OverloadBackoff.problem(context).ifPresent(found::add);
-        nodes.forEach(node -> addNodeProblems(node, found));
+        boolean isMismatched = ownMismatch().isPresent(); // only once, because it visits all nodes
+        nodes.forEach(node -> addNodeProblems(node, isMismatched, found));
         addSettingProblems(found);
         List<Problem> all = inMaintenance(found, nodes);
         all.sort(Comparator.comparing(Problem::severity).reversed());
@@ -337,7 +338,7 @@ public final class StatusProblems {
         }
     }
 
-    private void addNodeProblems(NodeStatus node, List<Problem> found) {
+    private void addNodeProblems(NodeStatus node, boolean isMismatched, List<Problem> found) {
         addFlappingProblem(node, found);
         switch (node.state()) {
             case ONLINE -> addOnlineNodeProblems(node, found);
@@ -354,7 +355,7 @@ public final class StatusProblems {
                         node.lifetime() == Lifetime.PERMANENT ? Severity.CRITICAL : Severity.WARNING,
                         node.name(),
                         "offline since " + node.since() + ": " + node.reason(),
-                        offlineRemedy(node)));
+                        isMismatched ? CHECK_THIS_NODE : offlineRemedy(node)));
             case LEFT ->
                 found.add(new Problem(
                         ProblemCode.NODE_LEFT,
@@ -368,17 +369,12 @@ public final class StatusProblems {
                         Severity.WARNING,
                         node.name(),
                         "never heard by " + context.setup().self().name() + ": " + node.reason(),
-                        ownMismatch().isPresent()
-                                ? CHECK_THIS_NODE
-                                : "start it at " + node.address() + orDelete(node)));
+                        isMismatched ? CHECK_THIS_NODE : "start it at " + node.address() + orDelete(node)));
         }
     }
 
     private String offlineRemedy(NodeStatus node) {
         String address = node.address();
-        if (ownMismatch().isPresent()) {
-            return CHECK_THIS_NODE;
-        }
         if (refusedPeers.hasOtherKeys(node.host())) {
             return "if it runs, copy cluster.p12 and cluster.password to it from a node that is online; else start it at "
                     + address;
