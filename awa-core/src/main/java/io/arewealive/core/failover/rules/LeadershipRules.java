@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.rules;
 
+import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.base.values.BoundedMap;
@@ -44,18 +45,13 @@ public final class LeadershipRules {
     /** How long a node with a higher priority, or with less than its share of a group, must be available before this node hands over to it. */
     static final Duration PREEMPTION_DELAY = Duration.ofSeconds(10);
 
-    /** Claims and withdrawals wait while so many writes are pending: a claim that is confirmed late is worthless. */
-    private static final int MAX_PENDING_WRITES = 32;
-
     /** Limit for the leases that one log entry renews. */
     private static final int MAX_LEASES_PER_RENEWAL = 500;
 
     /** With more leaderships than this, their renewals and candidacies share writes. */
     private static final int FEW = 4;
 
-    private static final int MAX_CANDIDACIES_PER_WRITE = 200;
     private static final int MAX_GIVEN_UP = 10_000;
-    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -64,9 +60,9 @@ public final class LeadershipRules {
     private final long incarnation;
     private final String exitProofDigest;
     private final Map<String, HeldLeadership> leaderships = new TreeMap<>();
-    private final Map<Long, PendingWrite> pendingWrites = new HashMap<>();
     private final List<Decision> decisions = new ArrayList<>();
-    private final SortedMap<String, Candidate> entering = new TreeMap<>();
+    private final LeadershipWrites writes = new LeadershipWrites(decisions::add);
+    private final Candidacies candidacies = new Candidacies(writes);
     private final OrphanedLeases orphanedLeases = new OrphanedLeases();
 
     /** The leases that this process has stopped using. Their records may become visible only afterwards. */
@@ -74,14 +70,10 @@ public final class LeadershipRules {
 
     private Optional<GroupPlan> plan = Optional.empty();
     private LeaseTiming timing;
-    private long lastNumber;
     private long nowNanos;
     private long deadline = NEVER;
     private boolean quorum;
     private LongPredicate isLeaseLost = requestedNanos -> false;
-
-    /** A write whose outcome is not known yet. */
-    private record PendingWrite(Decision.Write write, long nanos) {}
 
     /**
      * Creates the rules for one start of a node.
@@ -199,12 +191,12 @@ public final class LeadershipRules {
     /** Reports the outcome of a write. */
     public void written(long number, Outcome outcome, long nanos) {
         nowNanos = nanos;
-        PendingWrite done = pendingWrites.remove(number);
-        if (done == null) {
-            return;
-        }
+        writes.remove(number).ifPresent(done -> written(done, outcome));
+    }
+
+    private void written(LeadershipWrites.Pending done, Outcome outcome) {
         if (done.write() instanceof Decision.Claim claim) {
-            find(claim.name(), leadership -> leadership.stage == Stage.CLAIMING && leadership.number == number)
+            find(claim.name(), leadership -> leadership.stage == Stage.CLAIMING && leadership.number == claim.number())
                     .ifPresent(leadership -> claimed(leadership, done, outcome));
         } else if (done.write() instanceof Decision.Renew renew) {
             renewed(renew, done.nanos(), outcome);
@@ -219,7 +211,7 @@ public final class LeadershipRules {
         find(name, unused -> true).ifPresent(leadership -> leadership.isWritingCandidacy = false);
     }
 
-    private void claimed(HeldLeadership leadership, PendingWrite claim, Outcome outcome) {
+    private void claimed(HeldLeadership leadership, LeadershipWrites.Pending claim, Outcome outcome) {
         if (outcome instanceof Outcome.Done done) {
             leadership.hold(
                     ((Decision.Claim) claim.write()).holder(),
@@ -263,13 +255,19 @@ public final class LeadershipRules {
         nowNanos = nanos;
         deadline = NEVER;
         quorum = snapshot.quorum();
+        for (long number : writes.lost(nanos)) {
+            written(number, new Outcome.Unknown(CommandId.madeAt(0), "no outcome was reported"), nanos);
+        }
         SortedMap<String, OrphanedLease> left = orphanedLeases.findReleasable(snapshot, nowNanos);
         ClusterSnapshot free = snapshot.without(left.keySet());
         left.forEach((name, each) -> releaseOrphaned(name, each, free));
         updatePlan(free);
         List<HeldLeadership> due = new ArrayList<>();
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
-            updateCandidacy(leadership, snapshot);
+            candidacies.update(leadership, snapshot, nowNanos);
+            if (leaderships.size() <= FEW) {
+                candidacies.flush(nowNanos);
+            }
             switch (leadership.stage) {
                 case WAITING ->
                     claimIfVacant(
@@ -286,7 +284,7 @@ public final class LeadershipRules {
         if (!due.isEmpty()) {
             renew(withSoonDue(due));
         }
-        writeCandidacies();
+        candidacies.flush(nowNanos);
         leaderships.values().forEach(leadership -> wakeAt(leadership.deadlineNanos(timing, nowNanos)));
         List<Decision> now = List.copyOf(decisions);
         decisions.clear();
@@ -332,7 +330,8 @@ public final class LeadershipRules {
             wakeAt(turn);
         } else {
             orphanedLeases.handled(held, nowNanos);
-            write(new Decision.Release(++lastNumber, WRITE_TIMEOUT, name, held.lease(), Optional.empty()));
+            write(new Decision.Release(
+                    writes.nextNumber(), LeadershipWrites.TIMEOUT, name, held.lease(), Optional.empty()));
         }
     }
 
@@ -354,7 +353,7 @@ public final class LeadershipRules {
         } else if (snapshot.quorum()) {
             long since = leadership.vacantSince.orElse(nowNanos);
             leadership.vacantSince = Optional.of(since);
-            if (pendingWrites.size() >= MAX_PENDING_WRITES
+            if (writes.areMany()
                     || (!leadership.hasWork && LeaderPlacement.someoneHasWork(leadership.name, snapshot))) {
                 return;
             }
@@ -376,7 +375,7 @@ public final class LeadershipRules {
     }
 
     private void forget(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        if (candidacy(leadership, snapshot).isEmpty() && !leadership.isWritingCandidacy) {
+        if (Candidacies.isWithdrawn(leadership, snapshot)) {
             leaderships.remove(leadership.name);
         }
     }
@@ -390,7 +389,7 @@ public final class LeadershipRules {
         if (!isOwn(holder, snapshot)) {
             if (snapshot.quorum() && leadership.isForeignRenewalDue(nowNanos)) {
                 leadership.lastAttemptNanos = nowNanos;
-                write(new Decision.Renew(++lastNumber, WRITE_TIMEOUT, List.of(held.lease())));
+                write(new Decision.Renew(writes.nextNumber(), LeadershipWrites.TIMEOUT, List.of(held.lease())));
             }
             return;
         }
@@ -427,7 +426,7 @@ public final class LeadershipRules {
         leadership.claimedNanos = nowNanos;
         leadership.grantedStopNanos = leadership.stopNanos;
         leadership.isFrozen = leadership.frozen;
-        leadership.number = ++lastNumber;
+        leadership.number = writes.nextNumber();
         write(new Decision.Claim(
                 leadership.number, timing.tenure(), leadership.name, holder, leadership.lease(timing), left));
     }
@@ -533,7 +532,8 @@ public final class LeadershipRules {
                     .map(each -> each.ending(leadership.why));
             leadership.isReasonReported =
                     true; // if this write is refused, the next attempt releases the lease without a reason
-            write(new Decision.Release(++lastNumber, WRITE_TIMEOUT, leadership.name, leadership.lease, last));
+            write(new Decision.Release(
+                    writes.nextNumber(), LeadershipWrites.TIMEOUT, leadership.name, leadership.lease, last));
         }
     }
 
@@ -554,7 +554,7 @@ public final class LeadershipRules {
         due.forEach(leadership -> leadership.lastAttemptNanos = nowNanos);
         for (int from = 0; from < due.size(); from += MAX_LEASES_PER_RENEWAL) {
             write(new Decision.Renew(
-                    ++lastNumber,
+                    writes.nextNumber(),
                     timing.tenure(),
                     due.subList(from, Math.min(due.size(), from + MAX_LEASES_PER_RENEWAL)).stream()
                             .map(leadership -> leadership.lease)
@@ -562,45 +562,8 @@ public final class LeadershipRules {
         }
     }
 
-    /** Creates, updates or deletes the record of this node's candidacy. */
-    private void updateCandidacy(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        if (!snapshot.complete() || !snapshot.quorum() || leadership.isWritingCandidacy) {
-            return;
-        }
-        Optional<Candidate> written = candidacy(leadership, snapshot);
-        var wanted = new Candidate(
-                snapshot.self(), snapshot.name(), leadership.priority, leadership.hasWork, leadership.group);
-        if (leadership.isCandidate && !written.equals(Optional.of(wanted))) {
-            leadership.isWritingCandidacy = true;
-            entering.put(leadership.name, wanted);
-            if (leaderships.size() <= FEW || entering.size() == MAX_CANDIDACIES_PER_WRITE) {
-                writeCandidacies();
-            }
-        } else if (!leadership.isCandidate && written.isPresent() && pendingWrites.size() < MAX_PENDING_WRITES) {
-            leadership.isWritingCandidacy = true;
-            write(new Decision.Withdraw(++lastNumber, WRITE_TIMEOUT, leadership.name, written.get()));
-        }
-    }
-
-    private void writeCandidacies() {
-        if (!entering.isEmpty()) {
-            write(new Decision.Enter(++lastNumber, WRITE_TIMEOUT, new TreeMap<>(entering)));
-            entering.clear();
-        }
-    }
-
-    private Optional<Candidate> candidacy(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        for (Candidate each : snapshot.leadershipState(leadership.name).candidates()) {
-            if (each.node().equals(snapshot.self())) {
-                return Optional.of(each);
-            }
-        }
-        return Optional.empty();
-    }
-
     private void write(Decision.Write write) {
-        pendingWrites.put(write.number(), new PendingWrite(write, nowNanos));
-        decisions.add(write);
+        writes.add(write, nowNanos);
     }
 
     /** Returns whether this node neither holds nor competes for any leadership. */

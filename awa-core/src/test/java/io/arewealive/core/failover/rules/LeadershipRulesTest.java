@@ -10,11 +10,13 @@ import io.arewealive.command.Outcome;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,16 @@ class LeadershipRulesTest {
         assertTrue(leaderships.isWaitingForTurn());
 
         assertFalse(decide(true).isEmpty());
+    }
+
+    @Test
+    void writesWhoseOutcomesAreLostDoNotBlockClaimsForEver() {
+        IntStream.range(0, 40).forEach(number -> leaderships.enter("task-" + number, 0, false));
+        List<String> first = decisionsAt(Duration.ZERO);
+
+        assertEquals(32, Collections.frequency(first, "Claim"));
+        assertEquals(List.of(), decisionsAt(Duration.ofSeconds(30)));
+        assertEquals(first, decisionsAt(Duration.ofSeconds(36)));
     }
 
     /** When the work on this node takes longer to stop than the handover allows, the rules do not wake up repeatedly to wait for it. */
