@@ -84,9 +84,10 @@ public enum BenchmarkType {
         return types;
     }
 
-    /** Returns whether the benchmark is repeated for a baseline. The others need recent features, or the internals of this source tree. */
+    /** Returns whether the benchmark is repeated for a baseline. The others need recent features or fixes, or the internals of this source tree. */
     public boolean isComparedWithBaseline() {
-        return !EnumSet.of(DATABASE, JOBS, LOCKS, TASKS, SPRING, SIMULATED, JMH).contains(this);
+        return !EnumSet.of(DATABASE, JOBS, LOCKS, TASKS, SPRING, SIMULATED, JMH, SNMP)
+                .contains(this);
     }
 
     public String optionValue() {
