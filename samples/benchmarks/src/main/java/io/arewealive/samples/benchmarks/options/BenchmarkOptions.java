@@ -54,7 +54,13 @@ public record BenchmarkOptions(
             String argument = args[i].startsWith("--baseline=") ? args[i] : args[i].replace("crowd", "large");
             String[] pair = argument.split("=", 2);
             String key = pair[0].replaceFirst("^--", "");
-            if (pair.length != 2 || !pair[0].startsWith("--") || !KEYS.contains(key)) {
+            if (argument.equals("chart")) {
+                throw new IllegalArgumentException("chart takes no arguments; write: run chart <RESULTS >CHART.svg");
+            }
+            if (pair.length != 2 && KEYS.contains(key)) {
+                throw new IllegalArgumentException(args[i] + " needs a value; write --" + key + "=VALUE");
+            }
+            if (!pair[0].startsWith("--") || !KEYS.contains(key)) {
                 throw new IllegalArgumentException("unknown option \"" + args[i] + "\"; --help lists the options");
             }
             values.put(key, pair[1]);

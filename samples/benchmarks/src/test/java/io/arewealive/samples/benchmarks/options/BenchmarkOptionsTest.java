@@ -2,8 +2,10 @@ package io.arewealive.samples.benchmarks.options;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +37,14 @@ class BenchmarkOptionsTest {
         var options = BenchmarkOptions.parse("awa", "peers", "--only=start,jobs,locks", "--baseline=HEAD~1");
 
         assertEquals(List.of("baseline=HEAD~1", "postgresql"), Prerequisites.of(options));
+    }
+
+    @Test
+    void showsTheFormOfMisusedArguments() {
+        Map.of("--rounds", "--rounds=VALUE", "chart", "<RESULTS >CHART.svg").forEach((argument, form) -> {
+            var refusal = assertThrows(
+                    IllegalArgumentException.class, () -> BenchmarkOptions.parse("awa", "peers", argument, "3"));
+            assertTrue(refusal.getMessage().endsWith(form), refusal::getMessage);
+        });
     }
 }
