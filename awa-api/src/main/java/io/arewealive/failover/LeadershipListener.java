@@ -1,6 +1,6 @@
 package io.arewealive.failover;
 
-/** Receives the current state and every change of a leadership on this node. One thread makes the calls, one at a time. */
+/** Receives the current state and every change of a leadership on this node. The listeners of a leadership are called one at a time. */
 @FunctionalInterface
 public interface LeadershipListener {
 

@@ -1,5 +1,7 @@
 package io.arewealive.failover;
 
+import io.arewealive.internal.WorkNames;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -19,8 +21,7 @@ public record LeadershipOptions(int priority, boolean preempt, Optional<String> 
     public LeadershipOptions {
         if (!balancingGroup.map(Failover::isName).orElse(true)) {
             throw new IllegalArgumentException(
-                    "\"" + balancingGroup.get()
-                            + "\" is not a valid balancing group: use a name like that of a leadership, with 1 to 64 letters, digits, '.', '_' and '-'");
+                    "\"" + balancingGroup.get() + "\" is not a valid balancing group: " + WorkNames.RULE);
         }
     }
 
@@ -47,6 +48,6 @@ public record LeadershipOptions(int priority, boolean preempt, Optional<String> 
      * @throws IllegalArgumentException if the name is invalid
      */
     public LeadershipOptions withBalancingGroup(String group) {
-        return new LeadershipOptions(priority, preempt, Optional.of(group));
+        return new LeadershipOptions(priority, preempt, Optional.of(Objects.requireNonNull(group, "group")));
     }
 }

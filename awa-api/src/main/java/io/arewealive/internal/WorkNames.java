@@ -7,6 +7,10 @@ import java.util.regex.Pattern;
 
 /** Checks the names of leaderships, jobs, drivers and locks. */
 public final class WorkNames {
+    /** Describes the valid names other than those of locks. */
+    public static final String RULE =
+            "use 1 to 64 letters, digits, '.', '_' and '-', not beginning with '-', and not '.' or '..'";
+
     private static final int MAX_LOCK_BYTES = 255;
     private static final Pattern LOCK = Pattern.compile("(?!-|\\.{1,2}$)[^/\\p{Z}\\p{Cc}\\p{Cs}]+");
 
@@ -15,8 +19,7 @@ public final class WorkNames {
     /** Returns the name of a leadership, job or driver if it is valid, and throws {@link IllegalArgumentException} otherwise. */
     public static String require(String name) {
         if (!Failover.isName(Objects.requireNonNull(name, "name"))) {
-            throw new IllegalArgumentException("\"" + name + "\" is not a valid name: use 1 to 64 letters, digits,"
-                    + " '.', '_' and '-', not beginning with '-', and not '.' or '..'");
+            throw new IllegalArgumentException("\"" + name + "\" is not a valid name: " + RULE);
         }
         return name;
     }

@@ -36,7 +36,9 @@ public final class LeadershipCommands {
                             0))
                     .toList());
         } else if (write instanceof Decision.Withdraw withdraw) {
-            return new Command.Write(new KvWrite.Unset(candidateKey(withdraw.name(), withdraw.candidate())));
+            return together(withdraw.candidacies().entrySet().stream()
+                    .<KvWrite>map(each -> new KvWrite.Unset(candidateKey(each.getKey(), each.getValue())))
+                    .toList());
         }
         throw new AssertionError("unhandled " + write);
     }

@@ -11,6 +11,7 @@ import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.Decision;
+import io.arewealive.core.failover.rules.LeadershipEnd;
 import io.arewealive.core.failover.rules.LeadershipRules;
 import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.failover.schedule.JobDecision;
@@ -542,6 +543,9 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 pendingFacts.add(() -> {}); // triggers another evaluation
             } else {
                 part.lost(stop.token());
+                if (!stop.why().equals(LeadershipEnd.RELEASED.text())) {
+                    LOG.info("node={} no longer leads {}: {}", threads.node(), stop.name(), stop.why());
+                }
             }
         } else if (decision instanceof Decision.Write write) {
             context.store()
@@ -569,7 +573,8 @@ public final class LeadershipController implements Failover, AutoCloseable {
             }
         }
         callbacks.close();
-        participations.values().forEach(Participation::close);
+        List<Participation> open = List.copyOf(participations.values());
+        open.forEach(Participation::close);
         drivers.close();
         jobs.abort();
         lockedTasks.forEach(LockedTask::interrupt);
@@ -580,15 +585,26 @@ public final class LeadershipController implements Failover, AutoCloseable {
             boolean isLate =
                     hasWaitedForJobs && !context.snapshot().get().status().quorum();
             if (!done.await(isLate ? 0 : STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.info(
-                        "node={} could not withdraw from all leaderships in time; its leases expire by themselves",
-                        threads.node());
+                reportUnfinished(open);
                 thread.interrupt();
             }
         } catch (InterruptedException e) {
             thread.interrupt();
             Thread.currentThread().interrupt();
         }
+        open.forEach(Participation::interruptListener);
         Threads.join(thread, STOP_TIMEOUT);
+    }
+
+    private void reportUnfinished(List<Participation> closed) {
+        LOG.info(
+                "node={} could not withdraw from all leaderships in time; its leases expire by themselves",
+                threads.node());
+        closed.stream()
+                .filter(Participation::isStopping)
+                .forEach(part -> LOG.warn(
+                        "node={} closes while a task or listener of {} is still running; another node may start the same task when the lease has expired",
+                        threads.node(),
+                        part.name()));
     }
 }

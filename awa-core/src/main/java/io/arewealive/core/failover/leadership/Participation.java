@@ -41,6 +41,7 @@ public final class Participation implements Leadership {
 
     private Optional<LeadershipOptions> options = Optional.empty();
     private boolean isNotifying;
+    private Optional<ListenerCall> call = Optional.empty();
 
     /** The context class loader of listeners and tasks: that of the thread that added the first one. */
     private @Nullable ClassLoader loader;
@@ -115,7 +116,28 @@ public final class Participation implements Leadership {
             } else if (nanos.getAsLong() - previous.untilNanos() >= 0) {
                 notifyAll(); // a caller may have begun to wait just before this late renewal
             }
+            call.filter(unused -> isWorkWaiting())
+                    .flatMap(slow -> slow.takeReport(nanos.getAsLong()))
+                    .ifPresent(report -> threads.failed("listener of " + name, report));
         }
+    }
+
+    private boolean isWorkWaiting() {
+        return listeners.entrySet().stream().anyMatch(each -> isWork(each.getKey()) && each.getValue() != currentToken);
+    }
+
+    private static boolean isWork(LeadershipListener listener) {
+        return listener instanceof StoppableListener stoppable && stoppable.isWork();
+    }
+
+    /** Returns whether tasks or listeners are still handling a loss. */
+    synchronized boolean isStopping() {
+        return endingToken != 0;
+    }
+
+    /** Interrupts a listener of the application for which a closing node can wait no longer. */
+    synchronized void interruptListener() {
+        call.ifPresent(ListenerCall::interrupt);
     }
 
     /** Called by the controller: this node no longer leads. */
@@ -190,8 +212,7 @@ public final class Participation implements Leadership {
      * Reports whether a task or a driver needs the leadership. Nodes with one are preferred to nodes where a program only listens or polls.
      */
     private void notifyWork() {
-        boolean now = listeners.keySet().stream()
-                .anyMatch(listener -> listener instanceof StoppableListener stoppable && stoppable.isWork());
+        boolean now = listeners.keySet().stream().anyMatch(Participation::isWork);
         if (now != hasWork) {
             hasWork = now;
             controller.hasWork(name, now);
@@ -250,10 +271,16 @@ public final class Participation implements Leadership {
     }
 
     private void call(LeadershipListener listener, long token) {
+        synchronized (this) {
+            call = listener instanceof StoppableListener
+                    ? Optional.empty()
+                    : Optional.of(new ListenerCall(nanos.getAsLong()));
+        }
         threads.reportingFailures("listener of " + name, () -> listener.changed(token != 0, token))
                 .run();
-        Threads.clearInterrupt();
         synchronized (this) {
+            call = Optional.empty();
+            Threads.clearInterrupt();
             listeners.computeIfPresent(listener, (same, last) -> token);
         }
     }

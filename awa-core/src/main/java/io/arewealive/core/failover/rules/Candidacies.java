@@ -11,12 +11,13 @@ final class Candidacies {
 
     private final LeadershipWrites writes;
     private final SortedMap<String, Candidate> entering = new TreeMap<>();
+    private final SortedMap<String, Candidate> withdrawing = new TreeMap<>();
 
     Candidacies(LeadershipWrites writes) {
         this.writes = writes;
     }
 
-    /** Creates, updates or deletes a record. New and changed ones may wait for {@link #flush}. */
+    /** Creates, updates or deletes a record. The write may wait for {@link #flush}. */
     void update(HeldLeadership leadership, ClusterSnapshot snapshot, long nowNanos) {
         if (!snapshot.complete() || !snapshot.quorum() || leadership.isWritingCandidacy) {
             return;
@@ -27,15 +28,12 @@ final class Candidacies {
         if (leadership.isCandidate && !written.equals(Optional.of(wanted))) {
             leadership.isWritingCandidacy = true;
             entering.put(leadership.name, wanted);
-            if (entering.size() == MAX_PER_WRITE) {
-                flush(nowNanos);
-            }
-        } else if (!leadership.isCandidate && written.isPresent() && !writes.areMany()) {
+        } else if (!leadership.isCandidate && written.isPresent()) {
             leadership.isWritingCandidacy = true;
-            writes.add(
-                    new Decision.Withdraw(
-                            writes.nextNumber(), LeadershipWrites.TIMEOUT, leadership.name, written.get()),
-                    nowNanos);
+            withdrawing.put(leadership.name, written.get());
+        }
+        if (entering.size() + withdrawing.size() == MAX_PER_WRITE) {
+            flush(nowNanos);
         }
     }
 
@@ -45,6 +43,12 @@ final class Candidacies {
                     new Decision.Enter(writes.nextNumber(), LeadershipWrites.TIMEOUT, new TreeMap<>(entering)),
                     nowNanos);
             entering.clear();
+        }
+        if (!withdrawing.isEmpty()) {
+            writes.add(
+                    new Decision.Withdraw(writes.nextNumber(), LeadershipWrites.TIMEOUT, new TreeMap<>(withdrawing)),
+                    nowNanos);
+            withdrawing.clear();
         }
     }
 

@@ -42,8 +42,8 @@ public sealed interface Decision {
     /** Creates or updates candidacies of this node, by leadership. */
     record Enter(long number, Duration timeout, SortedMap<String, Candidate> candidacies) implements Write {}
 
-    /** Deletes the candidacy of this node. */
-    record Withdraw(long number, Duration timeout, String name, Candidate candidate) implements Write {}
+    /** Deletes candidacies of this node, by leadership. */
+    record Withdraw(long number, Duration timeout, SortedMap<String, Candidate> candidacies) implements Write {}
 
     /** This node is the leader until this time of its monotonic clock, unless a later decision changes that. */
     record Lead(String name, long token, long untilNanos, LeaderRecord holder) implements Decision {}

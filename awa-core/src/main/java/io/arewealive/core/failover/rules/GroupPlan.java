@@ -28,8 +28,11 @@ final class GroupPlan {
 
     private final ClusterSnapshot snapshot;
     private final Map<String, Boolean> own;
-    private final Map<String, NodeId> successors = new HashMap<>();
+    private final Map<String, Successor> successors = new HashMap<>();
     private final Set<String> excess = new HashSet<>();
+
+    /** The node that should claim a leadership, and the number of leaderships in its group. */
+    record Successor(NodeId node, int groupSize) {}
 
     /** A leadership that has a leader, and the other nodes that could take it. */
     private record Held(String name, long token, List<NodeId> alternatives) {}
@@ -52,7 +55,7 @@ final class GroupPlan {
     }
 
     /** Returns the node that should claim a leadership without an available leader. */
-    Optional<NodeId> successorOf(String name) {
+    Optional<Successor> successorOf(String name) {
         return Optional.ofNullable(successors.get(name));
     }
 
@@ -109,7 +112,10 @@ final class GroupPlan {
         private final Comparator<NodeId> byCount =
                 Comparator.comparingInt(this::count).thenComparing(Comparator.naturalOrder());
 
+        private int size;
+
         void add(String name, LeadershipState state) {
+            size++;
             Optional<NodeId> leader = leader(name, state);
             Optional<NodeId> last = leader.or(
                             () -> state.held().map(each -> each.holder().node()))
@@ -147,7 +153,7 @@ final class GroupPlan {
             }
             Collections.sort(takers);
             for (int i = 0; i < names.size(); i++) {
-                successors.put(names.get(i), takers.get(i));
+                successors.put(names.get(i), new Successor(takers.get(i), size));
             }
         }
 

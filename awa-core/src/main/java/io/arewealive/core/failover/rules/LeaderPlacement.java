@@ -5,6 +5,7 @@ import io.arewealive.core.failover.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.node.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ final class LeaderPlacement {
     private final ClusterSnapshot snapshot;
     private final Optional<FormerHolder> before;
     private final Map<NodeId, Long> ranks = new HashMap<>();
-    private final Optional<NodeId> planned;
+    private final Optional<GroupPlan.Successor> planned;
     private final List<Candidate> order;
 
     LeaderPlacement(String name, ClusterSnapshot snapshot) {
@@ -30,7 +31,7 @@ final class LeaderPlacement {
     }
 
     /** @param planned the node to which the {@link GroupPlan} assigns the leadership */
-    LeaderPlacement(String name, ClusterSnapshot snapshot, Optional<NodeId> planned) {
+    LeaderPlacement(String name, ClusterSnapshot snapshot, Optional<GroupPlan.Successor> planned) {
         this.planned = planned;
         this.name = name;
         this.snapshot = snapshot;
@@ -69,7 +70,15 @@ final class LeaderPlacement {
     }
 
     private boolean isPlanned(Candidate each) {
-        return planned.filter(each.node()::equals).isPresent();
+        return planned.filter(successor -> successor.node().equals(each.node())).isPresent();
+    }
+
+    /** Returns how long a node waits before it claims the leadership. */
+    Duration claimDelay(NodeId node, LeaseTiming timing) {
+        int turn = turnOf(node);
+        boolean followsPlanned = turn > 0 && isPlanned(order.get(0));
+        return timing.claimDelay(turn)
+                .plus(followsPlanned ? timing.headStart(planned.orElseThrow().groupSize()) : Duration.ZERO);
     }
 
     /** Returns the number of candidates before this node. A node that is not in the order comes last. */
@@ -98,7 +107,7 @@ final class LeaderPlacement {
                 why.add("priority " + each.priority() + ", " + order.size()
                         + (order.size() == 1 ? " candidate is online" : " candidates are online"));
                 if (isPlanned(each)) {
-                    why.add("it had less than its share of the group " + each.group());
+                    why.add(each.name() + " had less than its share of the group " + each.group());
                 }
             } else if (isInMaintenance(each)) {
                 why.add(each.name() + " is in maintenance");

@@ -203,7 +203,7 @@ public final class LeadershipRules {
         } else if (done.write() instanceof Decision.Enter enter) {
             enter.candidacies().keySet().forEach(this::candidacyWritten);
         } else if (done.write() instanceof Decision.Withdraw withdraw) {
-            candidacyWritten(withdraw.name());
+            withdraw.candidacies().keySet().forEach(this::candidacyWritten);
         }
     }
 
@@ -359,8 +359,7 @@ public final class LeadershipRules {
             }
             var placement = new LeaderPlacement(
                     leadership.name, snapshot, plan.flatMap(each -> each.successorOf(leadership.name)));
-            long turn =
-                    since + timing.claimDelay(placement.turnOf(snapshot.self())).toNanos();
+            long turn = since + placement.claimDelay(snapshot.self(), timing).toNanos();
             if (nowNanos - turn < 0) {
                 wakeAt(turn);
             } else {

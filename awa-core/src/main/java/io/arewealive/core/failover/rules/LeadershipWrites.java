@@ -42,7 +42,7 @@ final class LeadershipWrites {
         return Optional.ofNullable(pending.remove(number));
     }
 
-    /** Returns whether claims and withdrawals should wait: a claim that is confirmed late is worthless. */
+    /** Returns whether claims should wait: one that is confirmed late is worthless. */
     boolean areMany() {
         return pending.size() >= MAX_PENDING;
     }

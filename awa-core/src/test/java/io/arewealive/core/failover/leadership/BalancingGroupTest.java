@@ -33,6 +33,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The rules of several nodes and the real store in virtual time. Writes and stops take random times. */
@@ -51,6 +52,7 @@ class BalancingGroupTest {
     private long nanos;
     private int elections;
     private int renewals;
+    private int withdrawals;
 
     @ParameterizedTest
     @MethodSource("seeds")
@@ -79,6 +81,23 @@ class BalancingGroupTest {
 
     static IntStream seeds() {
         return IntStream.rangeClosed(1, Effort.of(5, 100));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, 32", "60000, 0"})
+    void othersWaitBrieflyForASlowInstanceWithLessThanItsShare(int busyMillis, int share) {
+        Instance leaving = start();
+        start();
+        run(25);
+        Instance slow = start();
+        run(3);
+
+        slow.busyUntilNanos = nanos + Duration.ofMillis(busyMillis).toNanos();
+        leaving.end(false);
+
+        assertEquals(share, slow.count());
+        assertEquals(64, leaders.size());
+        assertEquals(1, withdrawals);
     }
 
     @Test
@@ -201,6 +220,7 @@ class BalancingGroupTest {
         final String name = id.toString();
         final LeadershipRules rules = new LeadershipRules(1, name, TIMING);
         boolean isInMaintenance;
+        long busyUntilNanos;
         long seenRevision = -1;
 
         void forAll(BiConsumer<LeadershipRules, String> action) {
@@ -231,7 +251,7 @@ class BalancingGroupTest {
         }
 
         void decide() {
-            if (seenRevision != records.revision() || rules.deadlineNanos() <= nanos) {
+            if (nanos >= busyUntilNanos && (seenRevision != records.revision() || rules.deadlineNanos() <= nanos)) {
                 seenRevision = records.revision();
                 rules.decide(snapshot(), nanos, Instant.EPOCH).forEach(this::execute);
             }
@@ -249,6 +269,7 @@ class BalancingGroupTest {
                 });
             } else if (decision instanceof Decision.Write write) {
                 renewals += write instanceof Decision.Renew ? 1 : 0;
+                withdrawals += write instanceof Decision.Withdraw ? 1 : 0;
                 after(4, () -> rules.written(write.number(), apply(LeadershipCommands.command(write)), nanos));
             }
         }

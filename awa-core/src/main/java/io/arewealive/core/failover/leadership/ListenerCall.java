@@ -1,0 +1,40 @@
+package io.arewealive.core.failover.leadership;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+
+/** A call of a listener of the application that is in progress on the thread that created this object. Not thread-safe. */
+final class ListenerCall {
+
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
+
+    private final Thread thread = Thread.currentThread();
+    private final long beginNanos;
+    private long reportedNanos;
+
+    ListenerCall(long nowNanos) {
+        this.beginNanos = nowNanos;
+        this.reportedNanos = nowNanos;
+    }
+
+    /** Returns a description with the stack of the call, once for each interval that it has lasted. */
+    Optional<TimeoutException> takeReport(long nowNanos) {
+        if (nowNanos - reportedNanos < REPORT_INTERVAL.toNanos()) {
+            return Optional.empty();
+        }
+        reportedNanos = nowNanos;
+        var report = new TimeoutException("it has not returned for "
+                + Duration.ofNanos(nowNanos - beginNanos).toSeconds()
+                + " s; this node leads, but cannot start the tasks and hooks of that leadership before");
+        report.setStackTrace(thread.getStackTrace());
+        return Optional.of(report);
+    }
+
+    /** Spares a listener that closes the node itself. */
+    void interrupt() {
+        if (!thread.equals(Thread.currentThread())) {
+            thread.interrupt();
+        }
+    }
+}

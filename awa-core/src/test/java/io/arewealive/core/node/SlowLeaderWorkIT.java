@@ -1,0 +1,57 @@
+package io.arewealive.core.node;
+
+import static io.arewealive.core.node.TestCluster.awaiting;
+
+import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.failover.Leadership;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Phaser;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SlowLeaderWorkIT {
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void listenerThatKeepsATaskFromStartingIsReportedAndInterruptedByClose() {
+        var interrupted = new CompletableFuture<Boolean>();
+        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(18_996, "blocked")) {
+            Leadership leadership = cluster.node("blocked").leadership("import");
+            leadership.addListener((leads, token) -> {
+                try {
+                    new CountDownLatch(leads ? 1 : 0).await();
+                } catch (InterruptedException e) {
+                    interrupted.complete(true);
+                }
+            });
+            awaiting().until(leadership::isLeader);
+            leadership.whileLeader(token -> {});
+
+            awaiting()
+                    .until(() -> cluster.node("blocked").status().problems().stream()
+                            .anyMatch(problem ->
+                                    problem.message().matches("listener of import .* cannot start the tasks .*")));
+            cluster.node("blocked").close();
+            awaiting().until(interrupted::isDone);
+        }
+    }
+
+    @Test
+    void closeNamesATaskThatIsStillRunning() {
+        var steps = new Phaser(2);
+        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(18_997, "slow");
+                var warnings = new LogLines("closes while a task or listener of export")) {
+            cluster.node("slow").leadership("export").whileLeader(token -> steps.arriveAndAwaitAdvance());
+            awaiting().until(() -> steps.getArrivedParties() == 1);
+
+            cluster.node("slow").close();
+            steps.arrive();
+
+            awaiting().until(() -> warnings.count() == 1);
+        }
+    }
+}
