@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,9 +86,18 @@ class DatabaseIT {
         Picture before = Picture.of(box).assertConsistent("before");
         awaitWritten(before);
         box.kill9();
-        flipBytesInTheMiddle(database.resolve("awa.log"));
+        Path statements = database.resolve("awa.log");
+        flipBytesInTheMiddle(statements);
+        String damaged = Files.readString(statements, StandardCharsets.ISO_8859_1);
 
-        assertSameAfterStart(before, "damaged awa.log");
+        box.start().awaitServing();
+        await("the damaged file, which contains the hash too, is replaced")
+                .atMost(Box.LONGEST)
+                .ignoreException(NoSuchFileException.class)
+                .until(() -> !Files.readString(statements, StandardCharsets.ISO_8859_1)
+                        .startsWith(damaged));
+
+        assertSameAfterStop(before, "damaged awa.log");
     }
 
     /** Waits until the database has caught up with the log. Each batch that it writes contains the hash of the change list. */
@@ -125,6 +135,10 @@ class DatabaseIT {
 
     private void assertSameAfterStart(Picture before, String what) throws Exception {
         box.start().awaitServing();
+        assertSameAfterStop(before, what);
+    }
+
+    private void assertSameAfterStop(Picture before, String what) throws Exception {
         Picture after = Picture.of(box).assertConsistent(what);
         assertEquals(before, after, what);
         awaitWritten(after);
