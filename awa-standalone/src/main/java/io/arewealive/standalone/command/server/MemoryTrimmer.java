@@ -49,8 +49,8 @@ final class MemoryTrimmer implements AutoCloseable {
     private static void reduceFreeHeap() {
         var machine = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         if (machine != null) { // not available in every JVM
-            replace(machine, "MinHeapFreeRatio", "75", "10");
-            replace(machine, "MaxHeapFreeRatio", "85", "20");
+            replace(machine, "MinHeapFreeRatio", "40", "10");
+            replace(machine, "MaxHeapFreeRatio", "60", "20");
         }
     }
 
