@@ -267,6 +267,7 @@ class PagesIT {
                         .out()
                         .contains("3 of 3 online"));
         await().atMost(Box.LONGEST).until(() -> reports(logs).size() >= 2);
+        await().atMost(Box.LONGEST).until(() -> doAllVote(logs));
 
         instances.get(0).destroyForcibly().waitFor();
         int before = reports(logs).size();
@@ -277,6 +278,16 @@ class PagesIT {
 
         List<String> all = reports(logs);
         assertEquals(all.size(), Set.copyOf(all).size(), () -> "a report was written twice: " + all);
+    }
+
+    private static boolean doAllVote(List<Path> logs) throws IOException {
+        for (Path log : logs) {
+            if (Files.readAllLines(log).stream()
+                    .anyMatch(line -> line.matches(".*the voters are web-., web-., web-."))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The due times of the reports that the instances have written. */
