@@ -4,10 +4,14 @@ import static io.arewealive.core.node.TestCluster.awaiting;
 
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.failover.Leadership;
+import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +56,34 @@ class SlowLeaderWorkIT {
             steps.arrive();
 
             awaiting().until(() -> warnings.count() == 1);
+        }
+    }
+
+    @Test
+    void closeInterruptsATaskAlthoughTheRulesWereHeldUp() {
+        var steps = new Phaser(2);
+        var isHeldUp = new AtomicBoolean();
+        InstantSource clock = () -> {
+            if (Thread.currentThread().getName().startsWith("awa-leadership-") && isHeldUp.getAndSet(false)) {
+                steps.arriveAndAwaitAdvance();
+            }
+            return Instant.now();
+        };
+        var started = new CompletableFuture<Thread>();
+        try (var cluster =
+                new TestCluster(directory, Transport.TCP).withClock(clock).startAll(Ports.free(), "late")) {
+            cluster.node("late").leadership("export").whileLeader(token -> {
+                started.complete(Thread.currentThread());
+                new CountDownLatch(1).await();
+            });
+            awaiting().until(started::isDone);
+            isHeldUp.set(true);
+            awaiting().until(() -> steps.getArrivedParties() == 1);
+
+            cluster.node("late").close();
+            steps.arrive();
+
+            awaiting().until(() -> !started.join().isAlive());
         }
     }
 }

@@ -73,6 +73,9 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(1_500);
 
+    /** What remains for tasks and listeners after a wait for jobs: without a quorum, leaving needs the rest of the time to close. */
+    private static final Duration LATE_STOP_TIMEOUT = Duration.ofMillis(250);
+
     private final Threads threads;
     private final ControllerContext context;
     private final Function<NodeSnapshot, LeaseTiming> timing;
@@ -477,7 +480,9 @@ public final class LeadershipController implements Failover, AutoCloseable {
     }
 
     private void run() {
-        while (!isDone()) {
+        boolean isLast = false;
+        while (!isLast && !isDone()) {
+            isLast = thread.isInterrupted(); // only an evaluation stops the tasks that were closed before
             for (Runnable fact = pendingFacts.poll(); fact != null; fact = pendingFacts.poll()) {
                 isolated(fact);
             }
@@ -509,9 +514,6 @@ public final class LeadershipController implements Failover, AutoCloseable {
             long nanos = Math.min(deadline - now(), records.isComplete() ? MAX_WAIT_NANOS : RETRY_NANOS);
             if (nanos > 0 && pendingFacts.isEmpty() && !isDone()) {
                 LockSupport.parkNanos(this, nanos);
-            }
-            if (Thread.interrupted()) {
-                break;
             }
         }
         done.countDown();
@@ -581,10 +583,9 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
         LockSupport.unpark(thread);
         try {
-            // Without a quorum, leaving needs the rest of the time that a node has to close.
             boolean isLate =
                     hasWaitedForJobs && !context.snapshot().get().status().quorum();
-            if (!done.await(isLate ? 0 : STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!done.await((isLate ? LATE_STOP_TIMEOUT : STOP_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
                 reportUnfinished(open);
                 thread.interrupt();
             }
@@ -592,8 +593,8 @@ public final class LeadershipController implements Failover, AutoCloseable {
             thread.interrupt();
             Thread.currentThread().interrupt();
         }
-        open.forEach(Participation::interruptListener);
         Threads.join(thread, STOP_TIMEOUT);
+        open.forEach(Participation::interruptListener);
     }
 
     private void reportUnfinished(List<Participation> closed) {
