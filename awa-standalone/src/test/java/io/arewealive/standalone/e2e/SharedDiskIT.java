@@ -159,7 +159,7 @@ class SharedDiskIT {
                 agent -> assertTrue(found.contains(agent + "): it has no parameter nonsense; use one of "), found));
     }
 
-    /** Prints the times for docs/performance.md. */
+    /** Prints the times for docs/resources.md. */
     @Test
     @EnabledIfSystemProperty(named = "test.pacemaker", matches = "true")
     void pacemakerMovesTheSameResources() throws Throwable {
