@@ -9,8 +9,8 @@ import java.time.Duration;
  * Operates scheduled jobs from any node. {@link Failover#schedule} registers them, and {@code status().jobs()} has their state. Thread-safe.
  *
  * <p>The methods return when the request is recorded in the cluster; those without a timeout wait up to 10 s for that. A request that is not
- * possible is refused with {@link io.arewealive.command.Refusal#INVALID} and the reason. A job is known once the status lists it, shortly after its
- * registration.
+ * possible is refused with {@link io.arewealive.command.Refusal#INVALID} and the reason. A job that this node has just registered can be operated
+ * at once.
  */
 public interface Jobs extends Repeatable {
     /** Applies an operation to the job with this name. */

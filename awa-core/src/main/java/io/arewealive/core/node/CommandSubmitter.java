@@ -10,6 +10,7 @@ import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.NoReply;
 import io.arewealive.core.runtime.PendingCalls;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -44,10 +45,11 @@ record CommandSubmitter(PendingCalls calls, Wording wording, String author) {
      */
     Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
+        Duration left = calls.startup().await(timeout);
         return inOwnWording(calls.ask(
                 Outcome.class,
-                timeout,
-                token -> new Input.Submit(token, id, author, command, timeout.toNanos()),
+                left,
+                token -> new Input.Submit(token, id, author, command, left.toNanos()),
                 noReply -> outcomeOf(id, noReply)));
     }
 
@@ -70,11 +72,12 @@ record CommandSubmitter(PendingCalls calls, Wording wording, String author) {
     /**
      * Submits a command without waiting.
      *
+     * @param earlier the id to use; empty for a new one
      * @param then receives the outcome, on any thread, and must return immediately
      */
-    void submit(Command command, Duration timeout, Consumer<Outcome> then) {
+    void submit(Optional<CommandId> earlier, Command command, Duration timeout, Consumer<Outcome> then) {
         requireTimeout(timeout);
-        CommandId id = newCommandId();
+        CommandId id = earlier.orElseGet(this::newCommandId);
         calls.askAsync(
                 Outcome.class,
                 token -> new Input.Submit(token, id, author, command, timeout.toNanos()),

@@ -18,6 +18,7 @@ import io.arewealive.core.monitoring.probe.ProbeContext;
 import io.arewealive.core.monitoring.probe.ProbeTypes;
 import io.arewealive.core.monitoring.probe.ServiceMonitor;
 import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.CheckSettings;
 import io.arewealive.core.settings.DriverSettings;
@@ -62,7 +63,12 @@ final class Controllers {
      * @param data the data directory; empty if this node stores nothing on disk
      */
     record Resources(
-            NodeExec exec, Events events, Requests requests, Supplier<ClusterStatus> status, Optional<Path> data) {}
+            NodeExec exec,
+            Events events,
+            Requests requests,
+            Supplier<ClusterStatus> status,
+            Optional<Path> data,
+            StartupWait startup) {}
 
     Controllers(
             Threads threads, AwaConfig config, CloseSequence closing, ControllerContext context, Resources resources) {
@@ -71,7 +77,8 @@ final class Controllers {
         this.closing = closing;
         this.context = context;
         this.exec = resources.exec();
-        this.leaderships = closing.add(new LeadershipController(threads, context, new LeaseTimes(config)));
+        this.leaderships =
+                closing.add(new LeadershipController(threads, context, new LeaseTimes(config), resources.startup()));
         this.unservedPackages = new UnservedPackages(context);
         CheckSettings allowed = CheckSettings.of(config);
         var probeTypes = new ProbeTypes();

@@ -4,6 +4,7 @@ import io.arewealive.Cluster;
 import io.arewealive.check.Checks;
 import io.arewealive.config.Settings;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.failover.jobs.JobController;
 import io.arewealive.core.monitoring.check.CheckService;
 import io.arewealive.core.monitoring.command.CommandDispatcher;
 import io.arewealive.core.monitoring.operation.OperationContext;
@@ -36,6 +37,7 @@ class CoreCluster implements Cluster {
             EffectiveSettings settings,
             Exec exec,
             CheckService checks,
+            JobController jobs,
             CommandDispatcher.CommandContext dispatch) {}
 
     private final Sources sources;
@@ -97,7 +99,7 @@ class CoreCluster implements Cluster {
 
     @Override
     public final Jobs jobs() {
-        return new CoreJobs(recordChanges());
+        return new CoreJobs(recordChanges(), sources.jobs(), sources.snapshots());
     }
 
     private RecordChanges recordChanges() {

@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.leadership.ReservedKeys;
+import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.core.runtime.publish.KeyWatches;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
@@ -25,7 +26,7 @@ import io.arewealive.kv.Reading;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongFunction;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
@@ -61,7 +62,7 @@ final class CoreKeyValue implements KeyValue {
         if (consistency == Consistency.LOCAL) {
             return local(keys().view().find(key));
         }
-        return linear(timeout, token -> new Input.ReadKey(token, key, timeout.toNanos()));
+        return linear(timeout, (token, left) -> new Input.ReadKey(token, key, left.toNanos()));
     }
 
     @Override
@@ -72,7 +73,7 @@ final class CoreKeyValue implements KeyValue {
         if (consistency == Consistency.LOCAL) {
             return local(keys().view().list(path, after, limit));
         }
-        return linear(timeout, token -> new Input.ReadDirectory(token, path, after, limit, timeout.toNanos()));
+        return linear(timeout, (token, left) -> new Input.ReadDirectory(token, path, after, limit, left.toNanos()));
     }
 
     private static void requireLimit(int limit) {
@@ -95,14 +96,23 @@ final class CoreKeyValue implements KeyValue {
     }
 
     @SuppressWarnings("unchecked") // the loop answers with the requested type
-    private <T> Reading<T> linear(Duration timeout, LongFunction<Input> question) {
+    private <T> Reading<T> linear(Duration timeout, BiFunction<Long, Duration, Input> question) {
         CommandSubmitter.requireTimeout(timeout);
+        Duration left = commands.calls().startup().await(timeout);
         return (Reading<T>) commands.calls()
                 .ask(
                         Reading.class,
-                        timeout,
-                        question,
+                        left,
+                        token -> question.apply(token, left),
                         noReply -> new Reading.NoLeader<>("nothing was read, because " + noReply.message()));
+    }
+
+    /** An id from before the node has joined would look like that of a forgotten command. */
+    @Override
+    public Outcome write(KvWrite write) {
+        StartupWait startup = commands.calls().startup();
+        Duration left = startup.await(DEFAULT_TIMEOUT);
+        return write(startup.isStarting() ? CommandId.madeAt(0) : newCommandId(), write, left);
     }
 
     @Override

@@ -44,6 +44,7 @@ import io.arewealive.core.runtime.MessageReceiver;
 import io.arewealive.core.runtime.NodeLoop;
 import io.arewealive.core.runtime.PendingCalls;
 import io.arewealive.core.runtime.ReachabilityCheck;
+import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.core.runtime.StoreWriter;
 import io.arewealive.core.runtime.TieBreakerCaller;
 import io.arewealive.core.runtime.publish.EventBus;
@@ -108,7 +109,7 @@ final class NodeAssembly {
     private final CloseSequence closeSequence = new CloseSequence();
     private final Lifecycle lifecycle = new Lifecycle();
     private final Mailbox mailbox = new Mailbox();
-    private final PendingCalls calls = new PendingCalls(mailbox);
+    private final PendingCalls calls;
     private final InstantSource wallClock;
     private final TieBreakerLog tieBreakerLog;
     private final Supplier<Now> clock;
@@ -145,6 +146,8 @@ final class NodeAssembly {
         this.channelOptions = channelOptions;
         this.onChannel = onChannel;
         this.plan = plan;
+        this.calls =
+                new PendingCalls(mailbox, plan.standalone() ? StartupWait.none() : new StartupWait(System::nanoTime));
         this.wording = Wording.of(plan.resource(RemedyStyle.class)
                 .orElse(plan.standalone() ? RemedyStyle.COMMANDS : RemedyStyle.JAVA_CALLS));
         this.config = config;
@@ -302,8 +305,8 @@ final class NodeAssembly {
                 requests.received(from, message);
             }
         });
-        var resources =
-                new Controllers.Resources(exec, events, requests.asRequests(), statusAssembler::status, data.path());
+        var resources = new Controllers.Resources(
+                exec, events, requests.asRequests(), statusAssembler::status, data.path(), calls.startup());
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
         statusAssembler.setLocalProblems(controllers::problems);
         statusAssembler.setSources(
@@ -340,6 +343,7 @@ final class NodeAssembly {
                 new EffectiveSettings(config.withPort(channel.port()), snapshots),
                 exec,
                 controllers.checks(),
+                controllers.leaderships().jobs(),
                 new CommandDispatcher.CommandContext(
                         statusAssembler::status,
                         () -> snapshots.latest().joined(),
@@ -525,6 +529,7 @@ final class NodeAssembly {
 
     private void published(NodeSnapshot snapshot) {
         lifecycle.published(snapshot);
+        calls.startup().published(snapshot);
         updateKeyExpiry();
         knownNodesWriter.ifPresent(each -> each.update(snapshot));
         tieBreakerLog.update(snapshot.status());

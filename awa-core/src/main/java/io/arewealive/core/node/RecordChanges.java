@@ -8,10 +8,13 @@ import io.arewealive.core.records.RecordUpdates;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.records.ReplicatedRecords;
+import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +28,8 @@ import java.util.function.Supplier;
 record RecordChanges(
         ReplicatedRecords records, CommandSubmitter commands, Supplier<ClusterStatus> status, Supplier<Instant> clock) {
 
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
     /** Computes the records to write. Throws a {@link RejectedException} if the request is not possible. */
     @FunctionalInterface
     interface Request {
@@ -36,6 +41,33 @@ record RecordChanges(
      * have ids of their own.
      */
     Outcome apply(CommandId commandId, Duration timeout, Request request) {
+        return apply(commandId, timeout, current -> true, request);
+    }
+
+    /** The same, after waiting within the timeout until the records show the caller's earlier calls. */
+    Outcome apply(CommandId commandId, Duration timeout, Predicate<RecordSnapshot> isCurrent, Request request) {
+        CommandSubmitter.requireTimeout(timeout);
+        StartupWait startup = commands.calls().startup();
+        // An id from before the node has joined would look like that of a forgotten command.
+        boolean isIdUsable = !startup.isStarting() || commandId.logIndex().orElse(1) != 0;
+        Duration left = startup.await(timeout);
+        while (startup.isStarting() || !isCurrent.test(records.snapshot())) {
+            left = left.minus(POLL_INTERVAL);
+            if (left.compareTo(POLL_INTERVAL) < 0 || Thread.currentThread().isInterrupted()) {
+                return status.get().quorum()
+                        ? new Outcome.NoLeader(
+                                commandId,
+                                "nothing was written, because an earlier call of this node is not recorded yet; try again")
+                        : new Outcome.NoQuorum(
+                                commandId,
+                                "no quorum, so nothing was written; the status of this node names the cause");
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        return write(isIdUsable ? commandId : commands.newCommandId(), left, request);
+    }
+
+    private Outcome write(CommandId commandId, Duration timeout, Request request) {
         var isFirst = new AtomicBoolean(true);
         var updates = new RecordUpdates(
                 records,

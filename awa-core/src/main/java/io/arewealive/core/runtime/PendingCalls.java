@@ -21,6 +21,7 @@ public final class PendingCalls {
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private final Mailbox mailbox;
+    private final StartupWait startup;
     private final LogPosition position = new LogPosition();
     private final AtomicLong lastToken = new AtomicLong();
     private final ConcurrentHashMap<Long, CompletableFuture<Object>> pending = new ConcurrentHashMap<>();
@@ -28,7 +29,18 @@ public final class PendingCalls {
 
     /** Creates calls that are sent through this mailbox. */
     public PendingCalls(Mailbox mailbox) {
+        this(mailbox, StartupWait.none());
+    }
+
+    /** Creates the calls of a node whose first callers wait for its start. */
+    public PendingCalls(Mailbox mailbox, StartupWait startup) {
         this.mailbox = mailbox;
+        this.startup = startup;
+    }
+
+    /** Returns the wait that precedes a call which needs a quorum. */
+    public StartupWait startup() {
+        return startup;
     }
 
     /**
@@ -131,6 +143,7 @@ public final class PendingCalls {
     public void close() {
         closed = true;
         position.close();
+        startup.end();
         pending.values().forEach(future -> future.cancel(false));
     }
 }

@@ -15,6 +15,7 @@ import io.arewealive.core.runtime.PendingCalls;
 import io.arewealive.status.RemedyStyle;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -89,7 +90,7 @@ class CommandSubmitterTest {
     void namesJavaCallsInRefusalsOfAsynchronousCommands() {
         List<Outcome> outcomes = new CopyOnWriteArrayList<>();
         new CommandSubmitter(calls, Wording.of(RemedyStyle.JAVA_CALLS))
-                .submit(new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
+                .submit(Optional.empty(), new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
 
         calls.answer(FIRST_TOKEN, new Outcome.Refused(ID, Refusal.INVALID, "let one vote first (awa member add)"));
 
@@ -100,7 +101,8 @@ class CommandSubmitterTest {
     /** Returns the list that receives the outcome. */
     private List<Outcome> submitWithoutWaiting() {
         List<Outcome> outcomes = new CopyOnWriteArrayList<>();
-        new CommandSubmitter(calls, Wording.COMMANDS).submit(new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
+        new CommandSubmitter(calls, Wording.COMMANDS)
+                .submit(Optional.empty(), new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
         return outcomes;
     }
 

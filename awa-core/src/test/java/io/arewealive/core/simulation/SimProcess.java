@@ -76,8 +76,8 @@ public final class SimProcess {
     }
 
     /** A request and its outcome may each be delayed, and the caller gives up at its timeout. */
-    private void submit(Command command, Duration timeout, Consumer<Outcome> then) {
-        var id = new CommandId(new UUID(0, simulation.random.nextLong()));
+    private void submit(Optional<CommandId> earlier, Command command, Duration timeout, Consumer<Outcome> then) {
+        CommandId id = earlier.orElseGet(() -> new CommandId(new UUID(0, simulation.random.nextLong())));
         var isAnswered = new AtomicBoolean();
         Consumer<Object> once = outcome -> {
             if (!isAnswered.getAndSet(true)) {

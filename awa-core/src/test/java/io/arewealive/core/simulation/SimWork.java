@@ -47,6 +47,7 @@ final class SimWork {
     private final ControllerContext context;
     private final LeadershipRules leaderships;
     private final ScheduleRules jobs;
+    private final SimLocks locks;
     private final JobOptions options;
 
     /** The tokens of the tasks and runs that have not stopped, and until when each leadership is certain. */
@@ -61,6 +62,7 @@ final class SimWork {
         this.random = simulation.random;
         this.process = process;
         context = process.context;
+        locks = new SimLocks(context);
         exitProof = process.host + "/" + context.incarnation();
         leaderships = new LeadershipRules(context.incarnation(), exitProof, TIMING);
         jobs = new ScheduleRules(context.incarnation(), exitProof, TIMING);
@@ -89,7 +91,7 @@ final class SimWork {
     }
 
     private void lock() {
-        SimLocks.attempt(context, Duration.ofMillis(random.nextInt(1_000, 3_000)), lock -> {
+        locks.attempt(Duration.ofMillis(random.nextInt(1_000, 3_000)), lock -> {
             simulation.safety.begins(process, "lock", lock.token(), lock::isHeld);
             process.after(random.nextLong(3 * SECOND), () -> lock.closeAfter(Duration.ofSeconds(random.nextInt(2))));
         });

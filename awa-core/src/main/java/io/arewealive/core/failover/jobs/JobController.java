@@ -8,6 +8,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.schedule.JobEntry;
 import io.arewealive.core.failover.schedule.JobSnapshot;
 import io.arewealive.core.failover.schedule.ScheduleRules;
 import io.arewealive.core.records.RecordSnapshot;
@@ -17,6 +18,7 @@ import io.arewealive.failover.Schedule;
 import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.Interruption;
 import io.arewealive.part.Registration;
+import io.arewealive.status.ClusterStatus;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,7 @@ public final class JobController {
     private final Supplier<Instant> clusterTime;
     private final JobThreads runs;
     private volatile Map<String, String> conflicts = Map.of();
+    private volatile boolean isClosing;
     private boolean isUnused = true;
 
     /**
@@ -85,6 +88,20 @@ public final class JobController {
                 runs.interrupt(name);
             }
         }
+    }
+
+    /** Returns whether the records show enough of this node's latest registration or removal of a job to operate it. */
+    public boolean isRecorded(String name, RecordSnapshot records, ClusterStatus status) {
+        JobSnapshot snapshot = JobEntries.snapshot(records, status, status.quorum());
+        JobEntry entry = snapshot.entry(name);
+        if (isClosing
+                || !entry.isReadable()
+                || (entry.lease().isPresent() && !snapshot.nodesOf(entry).isEmpty())) {
+            return true;
+        }
+        return runs.hasTask(name)
+                ? !snapshot.nodesOf(entry).isEmpty()
+                : !entry.jobOrDefault().nodes().contains(snapshot.self());
     }
 
     /** Returns whether this node has any job. */
@@ -168,6 +185,7 @@ public final class JobController {
     }
 
     private synchronized void withdrawAll() {
+        isClosing = true;
         runs.removeAll();
         rulesThread.execute(() -> rules.withdrawAll(threads.nowNanos()));
     }

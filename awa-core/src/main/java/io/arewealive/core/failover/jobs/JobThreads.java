@@ -82,6 +82,10 @@ final class JobThreads {
         tasks.clear();
     }
 
+    synchronized boolean hasTask(String name) {
+        return tasks.containsKey(name);
+    }
+
     synchronized boolean hasTasks() {
         return !tasks.isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
@@ -46,6 +47,10 @@ public record ControllerContext(
         return reply.join();
     }
 
+    boolean hasQuorum() {
+        return snapshot.get().status().quorum();
+    }
+
     ControllerContext withStore(Store other) {
         return new ControllerContext(incarnation, snapshot, records, other, guard, nanos, wall);
     }
@@ -54,6 +59,11 @@ public record ControllerContext(
     @FunctionalInterface
     public interface Store {
         /** Submits a command and returns immediately. The outcome is passed to {@code then} on any thread. */
-        void submit(Command command, Duration timeout, Consumer<Outcome> then);
+        default void submit(Command command, Duration timeout, Consumer<Outcome> then) {
+            submit(Optional.empty(), command, timeout, then);
+        }
+
+        /** The same with the id of an earlier command. Only the first command with an id is applied, and all have its outcome. */
+        void submit(Optional<CommandId> earlier, Command command, Duration timeout, Consumer<Outcome> then);
     }
 }

@@ -2,98 +2,151 @@ package io.arewealive.core.failover.leadership;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
-import io.arewealive.core.consensus.keyvalue.KvState;
-import io.arewealive.core.consensus.state.Command;
 import io.arewealive.failover.ClusterLock;
-import io.arewealive.kv.KvKeys;
-import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/**
- * A lock: a key that is bound to a lease. An extension binds the key to a new lease; the fencing token remains the number of the first one.
- * After a write with an unknown outcome, the key may stay until its lease expires.
- */
+/** A lock as its holder sees it: until when it counts as held. Thread-safe. */
 final class HeldLock implements ClusterLock {
-
-    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final int TENTHS = 10;
+    private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
 
     private final ControllerContext context;
-    private final String name;
-    private final KvValue holder;
+    private final LockLease lease;
+    private final LockReleases releases;
     private final long requestedNanos;
 
-    /** Set once the lock is closed. */
-    private final AtomicReference<@Nullable Duration> releaseDelay = new AtomicReference<>();
+    /** Held during an extension, for which a close does not wait. */
+    private final Object extension = new Object();
 
-    private volatile long token;
-    private volatile Lease lease = new Lease(0, 0, 0);
+    private volatile long confirmedNanos;
+    private volatile long untilNanos;
 
-    /** The current lease, the revision at which the key was bound to it, and until when this node relies on it. */
-    private record Lease(long number, long revision, long untilNanos) {}
+    /** Present once the lock is closed. */
+    private volatile OptionalLong endNanos = OptionalLong.empty();
 
-    HeldLock(ControllerContext context, String name, KvValue holder) {
+    private boolean isExtending;
+
+    HeldLock(ControllerContext context, LockLease lease, LockReleases releases) {
         this.context = context;
-        this.name = name;
-        this.holder = holder;
+        this.lease = lease;
+        this.releases = releases;
         this.requestedNanos = context.nanos().getAsLong();
     }
 
-    /** Creates the key if it does not exist. The lock may be used only after this has succeeded. */
-    void acquire(Duration atMost, Consumer<Outcome> then) {
-        long untilNanos = untilNanos(atMost);
-        var write = new Command.Write(new KvWrite.All(List.of(new KvWrite.Grant(atMost), setAt(0))));
-        context.store().submit(write, WRITE_TIMEOUT, outcome -> {
-            bind(outcome, untilNanos);
-            token = lease.number();
+    /** Requests the lock. It may be used only after this has succeeded; otherwise it is closed. */
+    void acquire(Duration atMost, Duration timeout, Consumer<Outcome> then) {
+        lease.grant(atMost, timeout, outcome -> {
+            if (outcome.isDone()) {
+                confirmed(requestedNanos, atMost);
+            } else {
+                close();
+            }
             then.accept(outcome);
         });
     }
 
+    /** Renews a lock whose grant has taken a fifth of its time or more, as during an election. Returns whether the caller can use it. */
+    boolean renewIfLate(Duration atMost) {
+        long sentNanos = nowNanos();
+        if (sentNanos - requestedNanos >= atMost.toNanos() / LockedTask.RENEWALS_PER_LEASE) {
+            if (!context.write(new KvWrite.Renew(token()), LockLease.WRITE_TIMEOUT)
+                    .isDone()) {
+                return false;
+            }
+            confirmed(sentNanos, atMost);
+        }
+        return isHeld();
+    }
+
+    /** Returns when the latest confirmed request was sent. */
+    long confirmedNanos() {
+        return confirmedNanos;
+    }
+
     @Override
     public long token() {
-        return token;
+        return lease.token();
     }
 
     @Override
     public boolean isHeld() {
-        return releaseDelay.get() == null
-                && context.nanos().getAsLong() - lease.untilNanos() < 0
+        return endNanos.isEmpty()
+                && !lease.isGone()
+                && nowNanos() - untilNanos < 0
                 && !context.snapshot().get().keys().freshness().isLeaseLost(requestedNanos);
     }
 
     @Override
-    public synchronized boolean extend(Duration atMost) {
-        KvWrite replacement = replaceLease(atMost);
-        long untilNanos = untilNanos(atMost);
-        // A shorter lease with an unknown outcome could end while this node relies on the previous one.
-        if (!isHeld() || untilNanos - lease.untilNanos() <= 0) {
-            return isHeld();
+    public boolean extend(Duration atMost) {
+        requireTime(atMost);
+        synchronized (extension) {
+            long sentNanos = nowNanos();
+            // A shorter lease with an unknown outcome could end while this node relies on the previous one.
+            if (sentNanos + tenureNanos(atMost) - untilNanos <= 0 || !beginExtension()) {
+                return isHeld();
+            }
+            try {
+                return replaceLease(atMost, sentNanos) && isHeld();
+            } finally {
+                endExtension();
+            }
         }
-        Outcome outcome = context.write(replacement, WRITE_TIMEOUT);
-        bind(outcome, untilNanos);
+    }
+
+    private boolean replaceLease(Duration atMost, long sentNanos) {
+        if (lease.isInDoubt()) {
+            Outcome earlier = await(lease::resolve);
+            if (lease.isInDoubt() || lease.isGone()) {
+                return notExtended(earlier);
+            }
+        }
+        Duration left = LockLease.WRITE_TIMEOUT.minusNanos(nowNanos() - sentNanos);
+        Outcome outcome = await(then -> lease.replace(atMost, Collections.max(List.of(left, MIN_TIMEOUT)), then));
         if (!outcome.isDone()) {
-            String node = context.snapshot().get().status().viewer();
-            LOG.warn("node={} lock {} not extended: {}", node, name, outcome.explain());
-            return false;
+            return notExtended(outcome);
         }
-        // A concurrent close may have used the previous lease.
-        Optional.ofNullable(releaseDelay.get()).ifPresent(this::release);
-        return isHeld();
+        confirmed(sentNanos, atMost);
+        return true;
+    }
+
+    private boolean notExtended(Outcome outcome) {
+        LOG.warn(
+                "node={} lock {} not extended: {}",
+                context.snapshot().get().status().viewer(),
+                lease.name(),
+                outcome.explain());
+        return false;
+    }
+
+    private synchronized boolean beginExtension() {
+        isExtending = isHeld();
+        return isExtending;
+    }
+
+    private synchronized void endExtension() {
+        isExtending = false;
+        endNanos.ifPresent(end -> releases.add(lease, end));
     }
 
     @Override
-    public void closeAfter(Duration time) {
-        if (releaseDelay.compareAndSet(null, time)) {
-            release(time);
+    public synchronized void closeAfter(Duration time) {
+        if (endNanos.isEmpty()) {
+            long end = nowNanos()
+                    + (time.compareTo(KvWrite.MIN_LEASE) < 0
+                            ? 0
+                            : requireTime(time).toNanos());
+            endNanos = OptionalLong.of(end);
+            if (!isExtending) {
+                releases.add(lease, end);
+            }
         }
     }
 
@@ -102,33 +155,27 @@ final class HeldLock implements ClusterLock {
         closeAfter(Duration.ZERO);
     }
 
-    /** If the write fails, the lease ends by itself. */
-    private void release(Duration delay) {
-        KvWrite write =
-                delay.compareTo(KvWrite.MIN_LEASE) < 0 ? new KvWrite.Revoke(lease.number()) : replaceLease(delay);
-        context.store().submit(new Command.Write(write), WRITE_TIMEOUT, outcome -> {});
+    /** Throws {@link IllegalArgumentException} if no lock can last this long. */
+    static Duration requireTime(Duration time) {
+        return new KvWrite.Grant(time).timeToLive();
     }
 
-    private KvWrite replaceLease(Duration time) {
-        Lease current = lease;
-        // The outcome has the revision of the last change, which must be that of the lock: the revocation must delete
-        // no key.
-        var unknownEnd = new KvWrite.Set(KvKeys.OWN + KvState.LOCK_ENDS + name, KvValue.of(""), KvWrite.NEW_LEASE);
-        return new KvWrite.All(List.of(
-                new KvWrite.Grant(time), unknownEnd, setAt(current.revision()), new KvWrite.Revoke(current.number())));
+    static Outcome await(Consumer<Consumer<Outcome>> write) {
+        var reply = new CompletableFuture<Outcome>();
+        write.accept(reply::complete);
+        return reply.join();
     }
 
-    private KvWrite setAt(long revision) {
-        return new KvWrite.SetAtRevision(LeadershipRecords.LOCKS.key(name), revision, holder, KvWrite.NEW_LEASE);
+    private void confirmed(long sentNanos, Duration atMost) {
+        confirmedNanos = sentNanos;
+        untilNanos = sentNanos + tenureNanos(atMost);
     }
 
-    private long untilNanos(Duration atMost) {
-        return context.nanos().getAsLong() + atMost.toNanos() / TENTHS * (TENTHS - 1);
+    private static long tenureNanos(Duration atMost) {
+        return atMost.toNanos() / TENTHS * (TENTHS - 1);
     }
 
-    private void bind(Outcome outcome, long untilNanos) {
-        if (outcome instanceof Outcome.Done done) {
-            lease = new Lease(done.lease(), done.number(), untilNanos);
-        }
+    private long nowNanos() {
+        return context.nanos().getAsLong();
     }
 }

@@ -1,10 +1,8 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.CallbackPool;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.jobs.JobController;
 import io.arewealive.core.failover.jobs.JobRecords;
@@ -18,6 +16,7 @@ import io.arewealive.core.failover.schedule.JobDecision;
 import io.arewealive.core.failover.schedule.ScheduleRules;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.failover.Attendance;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Driver;
@@ -51,9 +50,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -84,14 +81,11 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private final Set<String> externallyStopped = ConcurrentHashMap.newKeySet();
 
     private final Queue<Runnable> pendingFacts = new ConcurrentLinkedQueue<>();
-    private final Set<LockedTask> lockedTasks = ConcurrentHashMap.newKeySet();
+
     private final CountDownLatch done = new CountDownLatch(1);
     private final CallbackPool callbacks;
     private final JobController jobs;
-    private final ControllerContext lockContext;
-
-    /** The writes for locks without an outcome. A closing node waits for them, because releases are among them. */
-    private final AtomicInteger lockWrites = new AtomicInteger();
+    private final NodeLocks locks;
 
     private final Drivers drivers;
     private final Thread thread;
@@ -115,7 +109,10 @@ public final class LeadershipController implements Failover, AutoCloseable {
      * @param timing returns the duration of leases according to the settings of the cluster
      */
     public LeadershipController(
-            Threads threads, ControllerContext context, Function<NodeSnapshot, LeaseTiming> timing) {
+            Threads threads,
+            ControllerContext context,
+            Function<NodeSnapshot, LeaseTiming> timing,
+            StartupWait startup) {
         this.threads = threads;
         this.context = context;
         this.timing = timing;
@@ -134,7 +131,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 this::submit,
                 (command, then) -> context.store().submit(command, JobDecision.WRITE_TIMEOUT, then),
                 context::clusterTime);
-        this.lockContext = context.withStore(this::writeForLock);
+        this.locks = new NodeLocks(context, startup, () -> submit(() -> {}));
         this.drivers = new Drivers(this, threads, context);
         this.thread = threads.restarting("awa-leadership-" + threads.node(), this::run);
         context.records().addListener(() -> LockSupport.unpark(thread));
@@ -402,12 +399,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
 
     private synchronized Registration keepRenewing(LockedTask task) {
         begin();
-        lockedTasks.add(task);
-        submit(() -> {}); // triggers another evaluation
-        return () -> {
-            lockedTasks.remove(task);
-            LockSupport.unpark(thread);
-        };
+        return locks.keepRenewing(task);
     }
 
     @Override
@@ -418,17 +410,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private LockRequest lockRequest(String name, Duration atMost) {
         WorkNames.requireOfLock(name);
         begin();
-        return new LockRequest(lockContext, name, atMost);
-    }
-
-    private void writeForLock(Command command, Duration timeout, Consumer<Outcome> then) {
-        lockWrites.incrementAndGet();
-        context.store().submit(command, timeout, outcome -> {
-            then.accept(outcome);
-            if (lockWrites.decrementAndGet() == 0 && closing) {
-                LockSupport.unpark(thread);
-            }
-        });
+        return locks.request(name, atMost);
     }
 
     private void begin(String name) {
@@ -507,10 +489,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
                                     ? Successors.of(context.snapshot().get(), states.leaderships())
                                     : Successors.withJobs(context.snapshot().get(), states.leaderships())));
             waitsForTurn = leaderships.isWaitingForTurn() || schedules.isWaitingForOthers();
-            long deadline = Math.min(leaderships.deadlineNanos(), schedules.deadlineNanos());
-            for (LockedTask task : lockedTasks) {
-                deadline = Math.min(deadline, task.tick(now()));
-            }
+            long deadline = Math.min(locks.tick(), Math.min(leaderships.deadlineNanos(), schedules.deadlineNanos()));
             long nanos = Math.min(deadline - now(), records.isComplete() ? MAX_WAIT_NANOS : RETRY_NANOS);
             if (nanos > 0 && pendingFacts.isEmpty() && !isDone()) {
                 LockSupport.parkNanos(this, nanos);
@@ -525,7 +504,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     }
 
     private boolean isDone() {
-        return closing && lockedTasks.isEmpty() && leaderships.isDone() && schedules.isDone() && lockWrites.get() == 0;
+        return closing && locks.isDone() && leaderships.isDone() && schedules.isDone();
     }
 
     private void execute(Decision decision) {
@@ -579,7 +558,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
         open.forEach(Participation::close);
         drivers.close();
         jobs.abort();
-        lockedTasks.forEach(LockedTask::interrupt);
+        locks.beginClose();
 
         LockSupport.unpark(thread);
         try {
@@ -595,6 +574,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
         }
         Threads.join(thread, STOP_TIMEOUT);
         open.forEach(Participation::interruptListener);
+        locks.endClose();
     }
 
     private void reportUnfinished(List<Participation> closed) {

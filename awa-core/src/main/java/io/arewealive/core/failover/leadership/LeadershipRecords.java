@@ -6,6 +6,7 @@ import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.node.NodeId;
 import java.time.Instant;
+import java.util.OptionalLong;
 
 /** The records of leaderships, candidates and locks. */
 final class LeadershipRecords {
@@ -46,15 +47,37 @@ final class LeadershipRecords {
                     fields.flag("hasWork", false),
                     fields.text("group", "")));
 
-    /** The holder of a lock, by its name. Informs operators only. */
+    /** The holder of a lock, by its name. */
     static final RecordType<LockHolder> LOCKS = RecordType.in(
             KvState.LOCKS,
-            (holder, fields) ->
-                    fields.put("node", holder.node()).put("name", holder.name()).put("since", holder.since()),
-            fields -> new LockHolder(fields.node("node"), fields.text("name"), fields.time("since")));
+            (holder, fields) -> fields.put("node", holder.node())
+                    .put("name", holder.name())
+                    .put("since", holder.since())
+                    .putIfSet("request", holder.request())
+                    .put("token", holder.token()),
+            fields -> new LockHolder(
+                    fields.node("node"),
+                    fields.text("name"),
+                    fields.time("since"),
+                    fields.text("request", ""),
+                    fields.findNumber("token")));
 
-    /** The holder of a lock, and since when it holds it. */
-    record LockHolder(NodeId node, String name, Instant since) {}
+    /**
+     * The holder of a lock, and since when it holds it.
+     *
+     * @param request distinguishes the attempts of one node
+     * @param token the fencing token, if that is no longer the number of the lease
+     */
+    record LockHolder(NodeId node, String name, Instant since, String request, OptionalLong token) {
+
+        LockHolder withToken(long number) {
+            return new LockHolder(node, name, since, request, OptionalLong.of(number));
+        }
+
+        boolean isSameRequest(LockHolder other) {
+            return node.equals(other.node) && request.equals(other.request);
+        }
+    }
 
     private LeadershipRecords() {}
 

@@ -3,26 +3,33 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.base.thread.AsyncLogger;
-import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
-import io.arewealive.failover.ClusterLock;
+import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.LockAttempt;
-import io.arewealive.kv.KvValue;
-import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Acquires a lock, at once or by waiting for it. Logs at most one warning for each call. */
-record LockRequest(ControllerContext context, String name, Duration atMost) {
+record LockRequest(
+        ControllerContext context,
+        StartupWait startup,
+        LockReleases releases,
+        Supplier<HeldLock> newLock,
+        String name,
+        Duration atMost) {
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
 
     LockAttempt attempt() {
-        return logged(write());
+        return logged(write(startup.await(LockLease.WRITE_TIMEOUT)));
     }
 
     /**
@@ -31,15 +38,12 @@ record LockRequest(ControllerContext context, String name, Duration atMost) {
      * @param renewing renews the lock of a task until the result is closed
      */
     LockAttempt run(LeaderTask task, Function<LockedTask, Registration> renewing) throws Exception {
-        long requestedNanos = nowNanos();
+
         LockAttempt attempt = attempt();
-        if (attempt instanceof LockAttempt.Acquired acquired) {
+        if (attempt instanceof LockAttempt.Acquired acquired && acquired.lock() instanceof HeldLock lock) {
             Registration renewals = () -> {};
-            try (ClusterLock lock = acquired.lock()) {
-                var locked = new LockedTask(context, name, lock.token(), requestedNanos, atMost);
-                if (!lock.isHeld() || !locked.renewIfLate()) {
-                    return logged(new LockAttempt.Unavailable("the cluster confirmed it too late for its time"));
-                }
+            try (lock) {
+                var locked = new LockedTask(context, name, lock.token(), lock.confirmedNanos(), atMost);
                 renewals = renewing.apply(locked);
                 locked.run(task);
             } finally {
@@ -56,7 +60,7 @@ record LockRequest(ControllerContext context, String name, Duration atMost) {
      */
     LockAttempt await(Duration timeout, Runnable requireOpen) throws InterruptedException {
         long deadlineNanos = nowNanos() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
-        KvWrite unused = new KvWrite.Grant(atMost); // rejects an invalid time before the wait
+
         try (var queue = new LockQueue(context, name)) {
             LockAttempt attempt = writeIfFirst(queue);
             while (attempt.acquired().isEmpty() && deadlineNanos - nowNanos() > 0) {
@@ -73,9 +77,8 @@ record LockRequest(ControllerContext context, String name, Duration atMost) {
 
     /** Without a quorum the queue is unknown, and the write provides the reason. */
     private LockAttempt writeIfFirst(LockQueue queue) {
-        return queue.isFirst() || !context.snapshot().get().status().quorum()
-                ? write()
-                : new LockAttempt.LockedElsewhere();
+        Duration timeout = startup.await(LockLease.WRITE_TIMEOUT);
+        return queue.isFirst() || !context.hasQuorum() ? write(timeout) : new LockAttempt.LockedElsewhere();
     }
 
     private long nowNanos() {
@@ -83,20 +86,46 @@ record LockRequest(ControllerContext context, String name, Duration atMost) {
     }
 
     private boolean appearsAvailable() {
-        return context.snapshot().get().status().quorum()
-                && context.records().snapshot().revision(LeadershipRecords.LOCKS, name) == 0;
+        return context.hasQuorum() && context.records().snapshot().revision(LeadershipRecords.LOCKS, name) == 0;
     }
 
-    private LockAttempt write() {
-        var status = context.snapshot().get().status();
-        KvValue holder = LeadershipRecords.LOCKS.write(new LockHolder(
-                status.viewerId(), status.viewer(), context.wall().get()));
-        var lock = new HeldLock(context, name, holder);
-        var reply = new CompletableFuture<Outcome>();
-        lock.acquire(atMost, reply::complete);
-        Outcome outcome = reply.join();
+    /** A lock that this node is still releasing is not held by anyone, so the caller waits for that. */
+    private LockAttempt write(Duration timeout) {
+        if (startup.isStarting()) {
+            return new LockAttempt.Unavailable(
+                    "no quorum: this node has not joined a cluster yet; its status names the cause");
+        }
+        long deadlineNanos = nowNanos() + timeout.toNanos();
+        CompletableFuture<?> released = releases.of(name);
+        boolean wasReleasing = !released.isDone();
+        LockAttempt attempt = writeOnce(timeout);
+        if (wasReleasing && attempt instanceof LockAttempt.LockedElsewhere && completes(released, deadlineNanos)) {
+            return writeOnce(Duration.ofNanos(Math.max(POLL_INTERVAL_NANOS, deadlineNanos - nowNanos())));
+        }
+        return attempt;
+    }
+
+    private boolean completes(Future<?> future, long deadlineNanos) {
+        try {
+            future.get(deadlineNanos - nowNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
+        }
+    }
+
+    private LockAttempt writeOnce(Duration timeout) {
+        HeldLock lock = newLock.get();
+        Outcome outcome = HeldLock.await(then -> lock.acquire(atMost, timeout, then));
         if (outcome.isDone()) {
-            return new LockAttempt.Acquired(lock);
+            if (lock.renewIfLate(atMost)) {
+                return new LockAttempt.Acquired(lock);
+            }
+            lock.close();
+            return new LockAttempt.Unavailable("the cluster confirmed it too late for its time");
         }
         return outcome.isRefused(Refusal.NO_MATCH)
                 ? new LockAttempt.LockedElsewhere()

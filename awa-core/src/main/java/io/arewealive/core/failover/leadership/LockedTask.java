@@ -12,8 +12,7 @@ import java.time.Duration;
 /** A task under a lock, which the thread of the controller renews meanwhile. Thread-safe. */
 final class LockedTask {
 
-    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
-    private static final int RENEWALS_PER_LEASE = 5;
+    static final int RENEWALS_PER_LEASE = 5;
 
     private final ControllerContext context;
     private final String name;
@@ -33,24 +32,6 @@ final class LockedTask {
         this.requestedNanos = requestedNanos;
         this.lease = new RenewedLease(
                 requestedNanos, atMost.minus(atMost.dividedBy(10)), atMost.dividedBy(RENEWALS_PER_LEASE));
-    }
-
-    /**
-     * Renews the lock if its grant has taken so long that a renewal is already due, as while the cluster forms. The task would otherwise
-     * begin with a remainder of its time. Returns whether it may begin.
-     */
-    boolean renewIfLate() {
-        long sentNanos = context.nanos().getAsLong();
-        synchronized (this) {
-            if (!lease.takeRenewal(sentNanos)) {
-                return true;
-            }
-        }
-        Outcome outcome = context.write(new KvWrite.Renew(token), WRITE_TIMEOUT);
-        synchronized (this) {
-            answered(outcome, sentNanos);
-            return outcome.isDone() && lease.isCertainAt(context.nanos().getAsLong());
-        }
     }
 
     void run(LeaderTask task) throws Exception {
@@ -88,7 +69,7 @@ final class LockedTask {
             context.store()
                     .submit(
                             new Command.Write(new KvWrite.Renew(token)),
-                            WRITE_TIMEOUT,
+                            LockLease.WRITE_TIMEOUT,
                             outcome -> answered(outcome, nowNanos));
         }
         return lease.deadlineNanos(nowNanos);

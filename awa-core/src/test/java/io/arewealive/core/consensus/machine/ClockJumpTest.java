@@ -64,7 +64,7 @@ class ClockJumpTest {
                 1,
                 host::snapshot,
                 records,
-                (command, timeout, then) -> {},
+                (earlier, command, timeout, then) -> {},
                 Optional.empty(),
                 cluster::nanos,
                 () -> Instant.ofEpochMilli(cluster.now(host).wallMillis()));

@@ -1,17 +1,23 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.failover.ClusterLock;
-import io.arewealive.kv.KvValue;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Acquires real locks without blocking. */
+/** Acquires and releases real locks without blocking. */
 public final class SimLocks {
-    private SimLocks() {}
 
-    public static void attempt(ControllerContext context, Duration atMost, Consumer<ClusterLock> then) {
-        var lock = new HeldLock(context, "lock", KvValue.of("holder"));
-        lock.acquire(atMost, outcome -> {
+    private final NodeLocks locks;
+
+    public SimLocks(ControllerContext context) {
+        locks = new NodeLocks(context, StartupWait.none(), () -> {});
+    }
+
+    public void attempt(Duration atMost, Consumer<ClusterLock> then) {
+        locks.tick();
+        HeldLock lock = locks.newLock("lock");
+        lock.acquire(atMost, LockLease.WRITE_TIMEOUT, outcome -> {
             if (outcome.isDone() && lock.isHeld()) {
                 then.accept(lock);
             }

@@ -1,0 +1,146 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The lease to which the key of one lock is bound, as far as this node knows, and the writes that change it. An extension binds the key to a new
+ * lease; the fencing token remains the number of the first one.
+ *
+ * <p>A write with an unknown outcome may be applied much later: a grant is in the log, the database is down, and its caller gives up. To
+ * {@linkplain #resolve resolve} it, an empty command follows with the same id. Either that returns the outcome of the write, or it uses the id up, so
+ * that the write is never applied.
+ *
+ * <p>Thread-safe, if callers begin a write only while none is pending and none is in doubt.
+ */
+final class LockLease {
+
+    static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ControllerContext context;
+    private final String name;
+    private final LockHolder holder;
+    private volatile Optional<CommandId> inDoubt = Optional.empty();
+    private volatile long token;
+    private volatile long number;
+    private volatile long revision;
+
+    LockLease(ControllerContext context, String name, LockHolder holder) {
+        this.context = context;
+        this.name = name;
+        this.holder = holder;
+    }
+
+    String name() {
+        return name;
+    }
+
+    long token() {
+        return token;
+    }
+
+    boolean isInDoubt() {
+        return inDoubt.isPresent();
+    }
+
+    /** Returns whether this request certainly has no lease, and will get none. */
+    boolean isGone() {
+        return !isInDoubt() && number == 0;
+    }
+
+    /** Creates the key if it does not exist. */
+    void grant(Duration time, Duration timeout, Consumer<Outcome> then) {
+        write(List.of(new KvWrite.Grant(time), set(holder)), timeout, then);
+    }
+
+    /** Binds the key to a new lease. */
+    void replace(Duration time, Duration timeout, Consumer<Outcome> then) {
+        // The outcome has the revision of the last change, which must be that of the lock: the revocation must delete
+        // no key.
+        var unknownEnd = new KvWrite.Set(KvKeys.OWN + KvState.LOCK_ENDS + name, KvValue.of(""), KvWrite.NEW_LEASE);
+        write(
+                List.of(new KvWrite.Grant(time), unknownEnd, set(holder.withToken(token)), new KvWrite.Revoke(number)),
+                timeout,
+                then);
+    }
+
+    /** Ends the lease. A repetition does no harm, because no other holder gets its number. */
+    void revoke(Consumer<Outcome> then) {
+        context.store().submit(new Command.Write(new KvWrite.Revoke(number)), WRITE_TIMEOUT, outcome -> {
+            if (outcome.isDone() || outcome.isRefused(Refusal.LEASE_GONE)) {
+                number = 0;
+            }
+            then.accept(outcome);
+        });
+    }
+
+    /** Determines the outcome of the write that is in doubt. */
+    void resolve(Consumer<Outcome> then) {
+        context.store().submit(inDoubt, new Command.Noop(), WRITE_TIMEOUT, outcome -> {
+            if (outcome.isDone() || outcome instanceof Outcome.Refused) {
+                learn(outcome);
+                inDoubt = Optional.empty();
+            } else if (outcome instanceof Outcome.Unknown unknown && unknown.forgotten() && context.hasQuorum()) {
+                readBack();
+                inDoubt = Optional.empty();
+            }
+            then.accept(outcome);
+        });
+    }
+
+    /** A write whose id the cluster has forgotten is no longer applied, so the record is final. */
+    private void readBack() {
+        context.snapshot()
+                .get()
+                .keys()
+                .view()
+                .find(LeadershipRecords.LOCKS.key(name))
+                .filter(entry -> LeadershipRecords.LOCKS
+                        .find(name, entry.value())
+                        .filter(holder::isSameRequest)
+                        .isPresent())
+                .ifPresent(entry -> bind(entry.lease(), entry.revision()));
+    }
+
+    private KvWrite set(LockHolder content) {
+        return new KvWrite.SetAtRevision(
+                LeadershipRecords.LOCKS.key(name), revision, LeadershipRecords.LOCKS.write(content), KvWrite.NEW_LEASE);
+    }
+
+    private void write(List<KvWrite> writes, Duration timeout, Consumer<Outcome> then) {
+        context.store().submit(new Command.Write(new KvWrite.All(writes)), timeout, outcome -> {
+            if (outcome instanceof Outcome.Unknown) {
+                inDoubt = Optional.of(outcome.commandId());
+            }
+            learn(outcome);
+            then.accept(outcome);
+        });
+    }
+
+    private void learn(Outcome outcome) {
+        if (outcome instanceof Outcome.Done done && done.lease() != 0) {
+            bind(done.lease(), done.number());
+        } else if (outcome.isRefused(Refusal.NO_MATCH)
+                || outcome.isRefused(Refusal.KEY_MISSING)
+                || outcome.isRefused(Refusal.LEASE_GONE)) {
+            number = 0;
+        }
+    }
+
+    private void bind(long lease, long boundAt) {
+        token = token == 0 ? lease : token;
+        revision = boundAt;
+        number = lease;
+    }
+}

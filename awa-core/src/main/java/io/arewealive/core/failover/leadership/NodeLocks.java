@@ -1,0 +1,90 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
+import io.arewealive.core.runtime.StartupWait;
+import io.arewealive.part.Registration;
+import io.arewealive.status.ClusterStatus;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The locks of this node: those that it renews for tasks, and those that it has yet to release. Thread-safe. */
+final class NodeLocks {
+
+    private final ControllerContext context;
+    private final StartupWait startup;
+    private final Runnable wake;
+    private final LockReleases releases;
+    private final Set<LockedTask> tasks = ConcurrentHashMap.newKeySet();
+    private final AtomicLong lastRequest = new AtomicLong();
+    private final AtomicInteger pendingWrites = new AtomicInteger();
+    private volatile boolean isClosing;
+
+    /** @param wake requests calls of {@link #tick} and {@link #isDone} */
+    NodeLocks(ControllerContext node, StartupWait startup, Runnable wake) {
+        this.startup = startup;
+        this.wake = wake;
+        this.context = node.withStore((earlier, command, timeout, then) -> {
+            pendingWrites.incrementAndGet();
+            node.store().submit(earlier, command, timeout, then.andThen(outcome -> written()));
+        });
+        this.releases = new LockReleases(context, wake);
+    }
+
+    private void written() {
+        if (pendingWrites.decrementAndGet() == 0 && isClosing) {
+            wake.run();
+        }
+    }
+
+    LockRequest request(String name, Duration atMost) {
+        return new LockRequest(context, startup, releases, () -> newLock(name), name, HeldLock.requireTime(atMost));
+    }
+
+    HeldLock newLock(String name) {
+        ClusterStatus status = context.snapshot().get().status();
+        var holder = new LockHolder(
+                status.viewerId(),
+                status.viewer(),
+                context.wall().get(),
+                context.incarnation() + "." + lastRequest.incrementAndGet(),
+                OptionalLong.empty());
+        return new HeldLock(context, new LockLease(context, name, holder), releases);
+    }
+
+    /** Renews the lock of a task until the result is closed. */
+    Registration keepRenewing(LockedTask task) {
+        tasks.add(task);
+        wake.run();
+        return () -> {
+            tasks.remove(task);
+            wake.run();
+        };
+    }
+
+    /** Renews, interrupts and releases what is due. Returns when to call this again. */
+    long tick() {
+        long deadline = releases.tick(context.nanos().getAsLong());
+        for (LockedTask task : tasks) {
+            deadline = Math.min(deadline, task.tick(context.nanos().getAsLong()));
+        }
+        return deadline;
+    }
+
+    void beginClose() {
+        isClosing = true;
+        tasks.forEach(LockedTask::interrupt);
+    }
+
+    /** Returns whether a closing node has nothing left to wait for. */
+    boolean isDone() {
+        return tasks.isEmpty() && pendingWrites.get() == 0 && (releases.isEmpty() || !context.hasQuorum());
+    }
+
+    void endClose() {
+        releases.abandonAll();
+    }
+}

@@ -1,0 +1,69 @@
+package io.arewealive.core.runtime;
+
+import io.arewealive.core.consensus.step.NodeSnapshot;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Lets the first calls of an application wait, within their timeouts, until its node has joined the cluster. Later, calls without a quorum fail
+ * at once. Thread-safe.
+ */
+public final class StartupWait {
+
+    /** Longer than a cluster takes to form after all its instances were lost. A node that needs more has a problem, which callers should learn. */
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private static final Duration MIN_LEFT = Duration.ofMillis(1);
+
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private final LongSupplier nanos;
+    private final long limitNanos;
+
+    /** Begins the wait of a node that starts now. */
+    public StartupWait(LongSupplier nanos) {
+        this.nanos = nanos;
+        this.limitNanos = nanos.getAsLong() + LIMIT.toNanos();
+    }
+
+    /** Returns an instance with which no call waits. */
+    public static StartupWait none() {
+        var none = new StartupWait(() -> 0);
+        none.end();
+        return none;
+    }
+
+    /** Called with every snapshot of the node. */
+    public void published(NodeSnapshot snapshot) {
+        if ((snapshot.joined() && snapshot.status().quorum())
+                || snapshot.refusal().isPresent()) {
+            end();
+        }
+    }
+
+    void end() {
+        ended.countDown();
+    }
+
+    /** Returns whether calls still wait. */
+    public boolean isStarting() {
+        return ended.getCount() > 0 && nanos.getAsLong() - limitNanos < 0;
+    }
+
+    /** Waits while the node starts, or until the thread is interrupted. Returns what is left of the timeout, but at least a millisecond. */
+    public Duration await(Duration timeout) {
+        if (!isStarting()) {
+            return timeout;
+        }
+        long fromNanos = nanos.getAsLong();
+        try {
+            boolean unused = ended.await(
+                    Math.min(TimeUnit.NANOSECONDS.convert(timeout), limitNanos - fromNanos), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        Duration left = timeout.minusNanos(nanos.getAsLong() - fromNanos);
+        return left.compareTo(MIN_LEFT) < 0 ? MIN_LEFT : left;
+    }
+}
