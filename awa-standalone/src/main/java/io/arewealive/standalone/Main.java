@@ -9,6 +9,7 @@ import io.arewealive.standalone.cli.Terminal;
 import io.arewealive.standalone.command.failover.DriverCommand;
 import io.arewealive.standalone.command.failover.ExecGroup;
 import io.arewealive.standalone.command.failover.LeadershipGroup;
+import io.arewealive.standalone.command.failover.LockGroup;
 import io.arewealive.standalone.command.failover.MasterCommand;
 import io.arewealive.standalone.command.failover.PackageGroup;
 import io.arewealive.standalone.command.failover.ScheduleGroup;
@@ -148,6 +149,7 @@ public final class Main implements Callable<Integer> {
         subcommands.put("history", () -> new HistoryCommand(shell));
         subcommands.put("master", () -> new MasterCommand(shell));
         subcommands.put("leadership", () -> Group.line(new LeadershipGroup(shell)));
+        subcommands.put("lock", () -> Group.line(new LockGroup(shell)));
         subcommands.put("schedule", () -> Group.line(new ScheduleGroup(shell)));
         subcommands.put("package", () -> Group.line(new PackageGroup(shell)));
         subcommands.put("services", () -> Group.line(new ServicesGroup(shell)));

@@ -222,6 +222,7 @@ class CommandsTest {
                 "node",
                 "node show",
                 "leadership",
+                "lock",
                 "schedule",
                 "leadership show",
                 "node add db-2 10.0.0.2 seven",

@@ -40,6 +40,7 @@ public final class QuickCommands {
             "log",
             "master",
             "leadership",
+            "lock",
             "schedule",
             "exec",
             "package",

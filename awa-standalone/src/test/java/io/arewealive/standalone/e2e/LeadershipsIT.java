@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.Leadership;
 import io.arewealive.testkit.Ports;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +62,36 @@ class LeadershipsIT {
                         server.awa(remedy.substring("awa ".length()).split(" ")).code(),
                         remedy);
                 awaitShown(server, shown -> isLeader(shown, "web-2") && shown.getInt("token") > after.getInt("token"));
+            }
+        }
+    }
+
+    @Test
+    void operatorReleasesALockOnlyWithItsTokenAndForce() {
+        try (Box server = new Box(home, "db-1").withoutDatabase()) {
+            server.start("--first").awaitServing();
+            try (Awa service = join(server, "web-1")) {
+                Duration hour = Duration.ofHours(1);
+                ClusterLock lock = service.failover().tryLock("order:42", hour).orElseThrow();
+                assertTrue(lock.extend(hour.multipliedBy(2)));
+                String token = Long.toString(lock.token());
+
+                String list = server.awa("lock", "list").out();
+                assertTrue(list.matches("(?s).*order:42 +web-1 +\\S+ +" + token + "\\s*"), list);
+                assertTrue(server.awa("lock", "list", "--json").out().contains("\"token\": " + token));
+                assertTrue(
+                        server.awa("lock", "release", "order:42", token).err().contains("add --force"));
+                assertEquals(
+                        1,
+                        server.awa("lock", "release", "order:42", "7", "--force")
+                                .code());
+                assertTrue(service.failover().tryLock("order:42", hour).isEmpty());
+
+                assertEquals(
+                        0,
+                        server.awa("lock", "release", "order:42", token, "--force")
+                                .code());
+                assertTrue(service.failover().tryLock("order:42", hour).isPresent());
             }
         }
     }

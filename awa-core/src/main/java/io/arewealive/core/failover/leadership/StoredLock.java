@@ -1,0 +1,69 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
+import io.arewealive.internal.WorkNames;
+import io.arewealive.kv.Consistency;
+import io.arewealive.kv.KeyValue;
+import io.arewealive.kv.KvEntry;
+import io.arewealive.kv.KvListing;
+import io.arewealive.kv.KvWrite;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A lock as operators see it.
+ *
+ * @param holder the name of the node; empty, like the time, if the record cannot be read
+ * @param entry the record
+ */
+public record StoredLock(String name, Optional<String> holder, Optional<Instant> since, long token, KvEntry entry) {
+
+    /** Returns all locks, sorted by name. Throws {@link io.arewealive.kv.ReadException} without a quorum. */
+    public static List<StoredLock> all(KeyValue store, Duration timeout) {
+        List<StoredLock> all = new ArrayList<>();
+        String after = "";
+        KvListing page;
+        do {
+            page = store.list(
+                            LeadershipRecords.LOCKS.prefix(), after, KeyValue.MAX_RESULTS, Consistency.LINEAR, timeout)
+                    .orElseThrow();
+            for (String name : page.children()) {
+                after = name;
+                if (WorkNames.isOfLock(name)) {
+                    // The listing has brought the local copy up to date.
+                    read(store, name, Consistency.LOCAL, timeout).ifPresent(all::add);
+                }
+            }
+        } while (page.more());
+        return all;
+    }
+
+    /** Returns a lock if it is held. Throws {@link io.arewealive.kv.ReadException} without a quorum. */
+    public static Optional<StoredLock> find(KeyValue store, String name, Duration timeout) {
+        return read(store, name, Consistency.LINEAR, timeout);
+    }
+
+    private static Optional<StoredLock> read(KeyValue store, String name, Consistency consistency, Duration timeout) {
+        return store.get(LeadershipRecords.LOCKS.key(name), consistency, timeout)
+                .orElseThrow()
+                .map(entry -> {
+                    Optional<LockHolder> holder = LeadershipRecords.LOCKS.find(name, entry.value());
+                    long token = holder.map(LockHolder::token)
+                            .orElse(OptionalLong.empty())
+                            .orElse(entry.lease());
+                    return new StoredLock(
+                            name, holder.map(LockHolder::name), holder.map(LockHolder::since), token, entry);
+                });
+    }
+
+    /** Returns the write that releases this lock, and no later one of the same name. */
+    public KvWrite release() {
+        return entry.lease() == 0
+                ? new KvWrite.UnsetAtRevision(entry.key(), entry.revision())
+                : new KvWrite.Revoke(entry.lease());
+    }
+}

@@ -1,0 +1,153 @@
+package io.arewealive.standalone.command.failover;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.core.failover.leadership.StoredLock;
+import io.arewealive.internal.WorkNames;
+import io.arewealive.jmx.Server;
+import io.arewealive.kv.ReadException;
+import io.arewealive.show.Column;
+import io.arewealive.show.Columns;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Group;
+import io.arewealive.standalone.cli.Shell;
+import io.arewealive.standalone.client.ServerCommand;
+import io.arewealive.standalone.client.WriteCommand;
+import io.arewealive.standalone.text.JsonText;
+import io.arewealive.text.TextTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands for the locks of applications. */
+@Command(
+        name = "lock",
+        description = "List the locks of applications, and release one.",
+        synopsisSubcommandLabel = "COMMAND")
+public final class LockGroup extends Group {
+
+    private static final Columns<Row> COLUMNS = new Columns<>(
+            "Lock",
+            "A lock that is held.",
+            List.of(
+                    Column.text("name", "Name of the lock.", Row::name),
+                    Column.maybeText("holder", "The node that has acquired it.", Row::holder),
+                    Column.maybeTime("since", "When it was requested.", Row::since),
+                    Column.number("token", "fencing token", "Its fencing token.", Row::token)),
+            row -> new Row(row.text("name"), row.maybeText("holder"), row.maybeTime("since"), row.number("token")));
+
+    private final Shell shell;
+
+    private record Row(String name, Optional<String> holder, Optional<Instant> since, long token) {}
+
+    public LockGroup(Shell shell) {
+        this.shell = shell;
+    }
+
+    @Override
+    protected List<Object> commands() {
+        return List.of(new ListCommand(shell), new ReleaseCommand(shell));
+    }
+
+    private static <T> T read(Supplier<T> source) {
+        try {
+            return source.get();
+        } catch (ReadException e) {
+            throw new CommandFailed(Exit.FAILED, "the locks are unknown: " + e.getMessage());
+        }
+    }
+
+    @Command(name = "list", description = "List the locks that are held, with their holder and fencing token.")
+    private static final class ListCommand extends ServerCommand {
+
+        ListCommand(Shell shell) {
+            super(shell);
+        }
+
+        @Override
+        protected int execute(Server server) {
+            List<Row> rows = read(() ->
+                            StoredLock.all(server.keyValue(), serverOptions().timeout()))
+                    .stream()
+                    .map(lock -> new Row(lock.name(), lock.holder(), lock.since(), lock.token()))
+                    .toList();
+            if (printing().json()) {
+                shell().print(JsonText.pretty(JsonText.list("locks", COLUMNS, rows)));
+                return Exit.DONE;
+            }
+            var table = new TextTable("Name", "Holder", "Since", "Token");
+            for (Row row : rows) {
+                table.row(
+                        row.name(),
+                        row.holder().orElse("unknown"),
+                        row.since()
+                                .map(time ->
+                                        time.truncatedTo(ChronoUnit.SECONDS).toString())
+                                .orElse("unknown"),
+                        Long.toString(row.token()));
+            }
+            shell().print(table.lines(usesColors()));
+            return Exit.DONE;
+        }
+    }
+
+    @Command(name = "release", description = "Release a lock whose holder no longer works.")
+    private static final class ReleaseCommand extends WriteCommand {
+
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lock.")
+        private String name = "";
+
+        @Parameters(
+                index = "1",
+                paramLabel = "TOKEN",
+                description = "Its fencing token, so that the lock of a later holder stays.")
+        private long token;
+
+        @Option(names = "--force", description = "Confirm that the work may run twice if its holder is still working.")
+        private boolean force;
+
+        ReleaseCommand(Shell shell) {
+            super(shell);
+        }
+
+        @Override
+        protected void check() {
+            require(() -> WorkNames.requireOfLock(name));
+        }
+
+        @Override
+        protected Outcome edit(Server server, CommandId id, Duration timeout) {
+            StoredLock lock = read(() -> StoredLock.find(server.keyValue(), name, timeout))
+                    .orElseThrow(() -> failure("is not held; see awa lock list"));
+            if (lock.token() != token) {
+                throw failure("has another token than " + token + ", so it may have a new holder; see awa lock list");
+            }
+            if (!force) {
+                throw failure("may still be in use on " + lock.holder().orElse("its node")
+                        + "; make sure that its work has ended, and add --force");
+            }
+            Outcome outcome = server.keyValue().write(id, lock.release(), timeout);
+            if (outcome.isRefused(Refusal.LEASE_GONE)) {
+                throw failure("has just been extended or has ended; see awa lock list");
+            }
+            return outcome;
+        }
+
+        private CommandFailed failure(String reason) {
+            return new CommandFailed(Exit.FAILED, "the lock " + name + " " + reason);
+        }
+
+        @Override
+        protected String numberName() {
+            return "revision";
+        }
+    }
+}
