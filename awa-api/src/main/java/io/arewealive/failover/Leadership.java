@@ -14,6 +14,9 @@ import java.util.OptionalLong;
  */
 public interface Leadership extends AutoCloseable {
 
+    /** The default of {@link #setStopTimeout}. */
+    Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(10);
+
     /** Returns the name of the leadership. */
     String name();
 
@@ -44,10 +47,25 @@ public interface Leadership extends AutoCloseable {
     /**
      * Runs a task whenever this node is the leader, on a thread of its own that is interrupted when the leadership is lost.
      *
-     * <p>A task that returns is run again the next time this node becomes the leader. If the task throws, another node takes over, if there
+     * <p>A task that returns is run again the next time this node becomes the leader. If the task throws, or returns after an interruption
+     * while this node is still the leader, another node takes over, if there
      * is one. The task must not close the node, because {@code close} would wait for the task; use another thread for that.
      */
     void whileLeader(LeaderTask task);
+
+    /**
+     * Sets how long the next leader waits for the tasks and listeners of this node after {@link #resign} or {@link #close}. Once this was called,
+     * {@link io.arewealive.Awa#close} waits as long for them. A move that AWA chooses, as for a balancing group, waits without a limit.
+     *
+     * @param time up to 24 h
+     * @throws IllegalArgumentException if the time is out of range
+     */
+    default void setStopTimeout(Duration time) {
+        if (time.isNegative() || time.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException(
+                    "a leadership's stop timeout of " + time.toSeconds() + " s must lie between 0 and 24 h");
+        }
+    }
 
     /** Hands the leadership over to another candidate, if this node is the leader and there is one. Returns immediately. */
     void resign();

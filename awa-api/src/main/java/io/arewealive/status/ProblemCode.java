@@ -160,7 +160,11 @@ public enum ProblemCode {
     /** A handler of changes of services fails. */
     HANDLER_FAILED,
     /** An action on a service or machine has failed, or its outcome is unknown. */
-    ACTION_FAILED;
+    ACTION_FAILED,
+    /** The handover of a leadership has waited for a minute, because a task does not end. */
+    LEADER_TASK_NOT_STOPPED,
+    /** Leader tasks have failed on a node, which is offered fewer of them. */
+    LEADER_TASK_FAILED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -375,7 +375,7 @@ final class NodeAssembly {
         closeSequence.add(managementInterfaces::closeBeforeStop);
         managementInterfaces.open(awa, config, plan, keys.map(present -> present::serverWithoutClientKey));
         watchSharedSettings(snapshots, managementInterfaces);
-        closeSequence.add(controllers.leaderships()::finishJobs); // while runs can still use the whole node
+        closeSequence.add(controllers.leaderships()::finishWork); // while runs can still use the whole node
         closeSequence.add(() -> clockLagMillis =
                 Math.max(0, MajorityClock.offsetMillis(snapshots.latest().status())));
         closeSequence.add(data::announceClose);

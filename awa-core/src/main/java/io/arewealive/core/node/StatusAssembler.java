@@ -6,6 +6,7 @@ import io.arewealive.core.failover.jobs.JobEntries;
 import io.arewealive.core.failover.jobs.JobProblems;
 import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.jobs.JobSection;
+import io.arewealive.core.failover.leadership.LeaderTaskProblems;
 import io.arewealive.core.failover.leadership.LeadershipView;
 import io.arewealive.core.failover.leadership.MajorityClock;
 import io.arewealive.core.failover.leadership.VacantLeaderships;
@@ -212,6 +213,7 @@ final class StatusAssembler {
         }
         List<LeadershipStatus> leaderships = known.rows();
         added.addAll(VacantLeaderships.problems(status, leaderships, PackageSection::isOfPackage, wording(status)));
+        added.addAll(LeaderTaskProblems.of(now, status, PackageSection::isOfPackage, wording(status)));
         return leaderships;
     }
 

@@ -76,6 +76,10 @@ public final class Remedies {
         return write("awa kv lease revoke", "keyValue().write(…) with a KvWrite.Revoke");
     }
 
+    public static Remedy revokeOwnLease(long lease) {
+        return write("awa kv lease revoke --force " + lease, "keyValue().write(new KvWrite.Revoke(" + lease + "L))");
+    }
+
     public static Remedy showLeadership(String name) {
         return read("awa leadership show " + name, "status().leaderships()");
     }

@@ -1,11 +1,14 @@
 package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.failover.Leadership;
 import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -84,6 +87,42 @@ class SlowLeaderWorkIT {
             steps.arrive();
 
             awaiting().until(() -> !started.join().isAlive());
+        }
+    }
+
+    @Test
+    void otherNodeReportsAFailedTask() {
+        try (var instances = new Instances()) {
+            Awa observer = instances.join("observer");
+            instances.join("broken").leadership("import").whileLeader(token -> {
+                throw new IllegalStateException("no license");
+            });
+
+            awaiting()
+                    .until(() -> observer.status().problems().stream()
+                            .anyMatch(problem -> problem.subject().equals("broken")
+                                    && problem.message().matches("it is offered fewer .* import .*no license")));
+        }
+    }
+
+    @Test
+    void closeKeepsTheLeadershipForTheStopTimeout() throws InterruptedException {
+        var steps = new Phaser(2);
+        try (var instances = new Instances()) {
+            Awa next = instances.join("next");
+            Awa closing = instances.join("closing");
+            Leadership leadership = closing.leadership("export");
+            leadership.setStopTimeout(Duration.ofMinutes(5));
+            leadership.whileLeader(token -> steps.arriveAndAwaitAdvance());
+            awaiting().until(() -> steps.getArrivedParties() == 1);
+
+            var closed = CompletableFuture.runAsync(closing::close, work -> new Thread(work).start());
+            boolean overlaps =
+                    next.leadership("export").awaitLeadership(Leadership.DEFAULT_STOP_TIMEOUT.plusSeconds(4));
+            steps.arrive();
+
+            assertFalse(overlaps);
+            awaiting().until(() -> closed.isDone() && next.failover().isLeader("export"));
         }
     }
 }

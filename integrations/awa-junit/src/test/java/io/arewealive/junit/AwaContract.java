@@ -47,6 +47,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -55,6 +56,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -110,6 +112,32 @@ abstract class AwaContract {
         assertEquals(0, next(tokens));
         awaiting().until(() -> failover().leaderOf("import").isEmpty());
         assertThrows(IllegalStateException.class, () -> leadership.whileLeader(token -> {}));
+    }
+
+    @Test
+    void leaderTaskThatEndsAfterAnotherInterruptionRunsAgain() {
+        Map<String, LeaderTask> endings = Map.of(
+                "interrupted-wait", token -> new CountDownLatch(1).await(),
+                "interrupted-query",
+                        token -> {
+                            throw new IllegalStateException("expected by this test");
+                        },
+                "interrupted-loop", token -> {});
+        endings.forEach((name, ending) -> {
+            var starts = new AtomicInteger();
+            try (Leadership leadership = failover().leadership(name)) {
+                leadership.whileLeader(token -> {
+                    if (starts.incrementAndGet() == 1) {
+                        Thread.currentThread().interrupt();
+                        ending.run(token);
+                    }
+                });
+                awaiting().alias(name).until(() -> {
+                    letLeasesRun(SECOND);
+                    return starts.get() == 2;
+                });
+            }
+        });
     }
 
     @Test

@@ -47,9 +47,11 @@ final class LeaderTaskRunner {
                 TaskThreads.join(previous.get()); // Leadership.resign does not wait for it
             }
             task.run(token);
+            if (Thread.currentThread().isInterrupted() && node.read(() -> token == currentToken)) {
+                throw new InterruptedException(
+                        "the task returned after an interruption, but this node is still the leader");
+            }
             node.change(() -> retryDelay = FIRST_RETRY_DELAY);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (Throwable e) {
             if (node.read(() -> token == currentToken)) {
                 node.failed("the task of " + name, e);

@@ -7,11 +7,12 @@ import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.failover.LeaderTask;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs a task while this node leads. A loss counts as handled only when the task has ended: a task that ignores its interruption prevents
- * this node from leading again, but not other nodes.
+ * this node from leading again.
  */
 final class LeaderTaskRun implements StoppableListener {
 
@@ -23,13 +24,20 @@ final class LeaderTaskRun implements StoppableListener {
     private final String name;
     private final LeaderTask task;
     private final Threads threads;
-    private final Consumer<Duration> resign;
+    private final BooleanSupplier isWithdrawn;
+    private final BiConsumer<Throwable, Duration> resign;
     private volatile Optional<Thread> running = Optional.empty();
     private boolean isLeader;
     private volatile Duration retryDelay = INITIAL_RETRY_DELAY;
 
-    /** @param resign releases the leadership, and does not claim it again for the given time */
-    LeaderTaskRun(String name, LeaderTask task, Threads threads, Consumer<Duration> resign) {
+    /** @param resign releases the leadership after a failure, and does not claim it again for the given time */
+    LeaderTaskRun(
+            String name,
+            LeaderTask task,
+            Threads threads,
+            BooleanSupplier isWithdrawn,
+            BiConsumer<Throwable, Duration> resign) {
+        this.isWithdrawn = isWithdrawn;
         this.name = name;
         this.task = task;
         this.threads = threads;
@@ -68,7 +76,7 @@ final class LeaderTaskRun implements StoppableListener {
             thread.join(STOP_TIMEOUT.toMillis());
             if (thread.isAlive()) {
                 LOG.warn(
-                        "node={} the task of {} is still running {} s after its interruption; another node will soon start the same task",
+                        "node={} the task of {} is still running {} s after its interruption; if the leadership was lost or resigned, another node may start the same task beside it",
                         threads.node(),
                         name,
                         STOP_TIMEOUT.toSeconds());
@@ -82,16 +90,25 @@ final class LeaderTaskRun implements StoppableListener {
     private void run(long token) {
         try {
             task.run(token);
+            if (Thread.currentThread().isInterrupted() && !hasLeadershipEnded()) {
+                throw new InterruptedException(
+                        "the task returned after an interruption, but this node is still the leader");
+            }
             retryDelay = INITIAL_RETRY_DELAY;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the expected reaction to the interruption
         } catch (Throwable e) {
-            if (!Thread.currentThread().isInterrupted()) {
+            if (!hasLeadershipEnded()) {
                 threads.failed("the task of " + name, "is restarted, here or on another node", e);
                 Duration now = retryDelay;
                 retryDelay = Backoff.next(now, MAX_RETRY_DELAY);
-                resign.accept(now);
+                resign.accept(e, now);
+            } else if (!(e instanceof InterruptedException)) {
+                LOG.info("node={} the task of {} has stopped with {}", threads.node(), name, e.toString());
             }
         }
+    }
+
+    /** An interruption does not prove this: the application, a library or a lost lock may have caused it. */
+    private synchronized boolean hasLeadershipEnded() {
+        return !isLeader || isWithdrawn.getAsBoolean();
     }
 }

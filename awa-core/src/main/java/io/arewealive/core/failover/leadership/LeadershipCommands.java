@@ -28,6 +28,8 @@ public final class LeadershipCommands {
                     renew.leases().stream().<KvWrite>map(KvWrite.Renew::new).toList());
         } else if (write instanceof Decision.Release release) {
             return release(release);
+        } else if (write instanceof Decision.Update update) {
+            return new Command.Write(update(update.name(), update.held()));
         } else if (write instanceof Decision.Enter enter) {
             return together(enter.candidacies().entrySet().stream()
                     .<KvWrite>map(each -> new KvWrite.Set(
@@ -54,14 +56,16 @@ public final class LeadershipCommands {
     private static Command release(Decision.Release release) {
         KvWrite revoke = new KvWrite.Revoke(release.lease());
         return new Command.Write(release.last()
-                .<KvWrite>map(last -> new KvWrite.All(List.of(
-                        new KvWrite.SetAtRevision(
-                                LeadershipRecords.HOLDERS.key(release.name()),
-                                last.revision(),
-                                LeadershipRecords.HOLDERS.write(last.holder()),
-                                last.lease()),
-                        revoke)))
+                .<KvWrite>map(last -> new KvWrite.All(List.of(update(release.name(), last), revoke)))
                 .orElse(revoke));
+    }
+
+    private static KvWrite update(String name, HeldLease held) {
+        return new KvWrite.SetAtRevision(
+                LeadershipRecords.HOLDERS.key(name),
+                held.revision(),
+                LeadershipRecords.HOLDERS.write(held.holder()),
+                held.lease());
     }
 
     private static Command claim(Decision.Claim claim) {

@@ -34,6 +34,7 @@ import io.arewealive.failover.ScheduledTask;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.part.Registration;
+import io.arewealive.show.FailureText;
 import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,8 +66,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
     private static final Duration UNLIMITED = Duration.ofDays(365);
 
-    /** How long a handover waits for listeners and tasks of this node at most. */
-    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_FAILURE_LENGTH = 120;
 
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(1_500);
 
@@ -79,6 +79,9 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private final Map<String, Participation> participations = new ConcurrentHashMap<>();
     /** Leaderships whose work on this node is stopped by another process. */
     private final Set<String> externallyStopped = ConcurrentHashMap.newKeySet();
+
+    /** The participations with a stop timeout, for which a closing node waits. */
+    private final Set<Participation> awaited = ConcurrentHashMap.newKeySet();
 
     private final Queue<Runnable> pendingFacts = new ConcurrentLinkedQueue<>();
 
@@ -93,7 +96,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private volatile SortedMap<String, LeadershipState> leadershipStates = Collections.emptySortedMap();
 
     private volatile boolean closing;
-    private volatile boolean hasWaitedForJobs;
+    private volatile boolean hasWaitedForWork;
     private volatile boolean waitsForTurn;
 
     // used by the controller thread only
@@ -227,7 +230,9 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 submit(() -> {
                     leaderships.enter(name, options.priority(), options.preempt());
                     leaderships.setGroup(name, options.balancingGroup().orElse(""));
-                    leaderships.extendHandover(name, HANDOVER_TIMEOUT);
+                    if (before == null) {
+                        leaderships.setStopTimeout(name, Leadership.DEFAULT_STOP_TIMEOUT);
+                    }
                     first.run();
                 });
             }
@@ -446,6 +451,19 @@ public final class LeadershipController implements Failover, AutoCloseable {
         submit(() -> leaderships.resign(name, pause, now()));
     }
 
+    void taskFailed(String name, Throwable failure, Duration pause) {
+        String text = FailureText.of(failure, MAX_FAILURE_LENGTH);
+        submit(() -> leaderships.taskFailed(name, text, pause, now()));
+    }
+
+    void setStopTimeout(Participation part, Duration time) {
+        awaited.add(part);
+        submit(() -> {
+            leaderships.setStopTimeout(part.name(), time);
+            awaited.removeIf(Participation::hasEnded);
+        });
+    }
+
     void withdraw(Participation part) {
         if (participations.remove(part.name(), part)) {
             submit(() -> leaderships.withdraw(part.name()));
@@ -537,11 +555,20 @@ public final class LeadershipController implements Failover, AutoCloseable {
         }
     }
 
-    /** Begins no further run of a job, and waits for those in progress. */
-    public void finishJobs() {
+    /** Begins no further run of a job, and waits for those in progress and for the leaderships with a stop timeout. */
+    public void finishWork() {
         long startNanos = now();
+        List<Participation> stopping = List.copyOf(awaited);
+        stopping.forEach(Participation::close);
         jobs.finish();
-        hasWaitedForJobs = now() - startNanos > STOP_TIMEOUT.toNanos();
+        try {
+            for (Participation part : stopping) {
+                part.awaitEnd();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        hasWaitedForWork = now() - startNanos > STOP_TIMEOUT.toNanos();
     }
 
     /** Releases all leaderships, so that other nodes take over immediately. Those that cannot be released in time end with their leases. */
@@ -563,7 +590,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
         LockSupport.unpark(thread);
         try {
             boolean isLate =
-                    hasWaitedForJobs && !context.snapshot().get().status().quorum();
+                    hasWaitedForWork && !context.snapshot().get().status().quorum();
             if (!done.await((isLate ? LATE_STOP_TIMEOUT : STOP_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
                 reportUnfinished(open);
                 thread.interrupt();

@@ -21,7 +21,8 @@ final class LeadershipRecords {
                     .put("since", holder.since())
                     .put("why", holder.why())
                     .put("before", holder.before())
-                    .put("end", holder.end()),
+                    .put("end", holder.end())
+                    .putIfSet("stopOverdue", holder.isStopOverdue()),
             fields -> new LeaderRecord(
                     fields.node("node"),
                     fields.text("name"),
@@ -30,7 +31,8 @@ final class LeadershipRecords {
                     fields.time("since"),
                     fields.findText("before"),
                     fields.texts("why"),
-                    fields.findText("end")));
+                    fields.findText("end"),
+                    fields.flag("stopOverdue", false)));
 
     /** A candidate for a leadership, by {@link #candidate}. */
     static final RecordType<Candidate> CANDIDATES = RecordType.in(
@@ -39,13 +41,15 @@ final class LeadershipRecords {
                     .put("name", candidate.name())
                     .put("priority", candidate.priority())
                     .putIfSet("hasWork", candidate.hasWork())
-                    .putIfSet("group", candidate.group()),
+                    .putIfSet("group", candidate.group())
+                    .putIfSet("failure", candidate.failure()),
             fields -> new Candidate(
                     fields.node("node"),
                     fields.text("name"),
                     fields.integer("priority"),
                     fields.flag("hasWork", false),
-                    fields.text("group", "")));
+                    fields.text("group", ""),
+                    fields.text("failure", "")));
 
     /** The holder of a lock, by its name. */
     static final RecordType<LockHolder> LOCKS = RecordType.in(

@@ -49,6 +49,8 @@ public final class Participation implements Leadership {
     private boolean hasWork;
     private long currentToken;
     private long endingToken;
+    private long closedNanos;
+    private Optional<Duration> stopTimeout = Optional.empty();
     private Optional<LeaderRecord> holder = Optional.empty();
     private volatile boolean closed;
     private volatile LocalTenure held = new LocalTenure(0, 0);
@@ -156,6 +158,7 @@ public final class Participation implements Leadership {
                 return;
             }
             endingToken = 0;
+            notifyAll();
         }
         controller.stopped(name, token);
     }
@@ -222,7 +225,8 @@ public final class Participation implements Leadership {
     @Override
     public void whileLeader(LeaderTask task) {
         Objects.requireNonNull(task, "task");
-        addListener(new LeaderTaskRun(name, task, threads, pause -> controller.resign(name, pause)));
+        addListener(new LeaderTaskRun(
+                name, task, threads, () -> closed, (failure, pause) -> controller.taskFailed(name, failure, pause)));
     }
 
     private void notifyListeners() {
@@ -246,6 +250,7 @@ public final class Participation implements Leadership {
                 if (endingToken != 0) {
                     controller.stopped(name, endingToken);
                     endingToken = 0;
+                    notifyAll();
                 }
                 isNotifying = false;
                 return false;
@@ -294,6 +299,28 @@ public final class Participation implements Leadership {
     }
 
     @Override
+    public synchronized void setStopTimeout(Duration time) {
+        Leadership.super.setStopTimeout(time);
+        if (!closed) {
+            stopTimeout = Optional.of(time);
+            controller.setStopTimeout(this, time);
+        }
+    }
+
+    /** Returns whether this is closed, and its tasks and listeners have ended. */
+    synchronized boolean hasEnded() {
+        return closed && currentToken == 0 && endingToken == 0;
+    }
+
+    /** Waits until that is so, up to the stop timeout from when this was closed. */
+    synchronized void awaitEnd() throws InterruptedException {
+        long untilNanos = closedNanos + stopTimeout.orElse(Duration.ZERO).toNanos();
+        while (!hasEnded() && untilNanos - nanos.getAsLong() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, untilNanos - nanos.getAsLong());
+        }
+    }
+
+    @Override
     public void resign() {
         controller.resign(name, Duration.ZERO);
     }
@@ -301,6 +328,7 @@ public final class Participation implements Leadership {
     @Override
     public void close() {
         synchronized (this) {
+            closedNanos = closed ? closedNanos : nanos.getAsLong();
             closed = true;
             notifyAll();
         }

@@ -11,5 +11,12 @@ import io.arewealive.node.NodeId;
  * @param hasWork whether a task or a driver on the node needs the leadership, as opposed to a program that only listens or polls. While
  *     such a candidate is online, others are not elected
  * @param group the balancing group that the node states for the leadership; empty for none
+ * @param failure how its task has recently failed on the node; empty if it has not
  */
-public record Candidate(NodeId node, String name, int priority, boolean hasWork, String group) {}
+public record Candidate(NodeId node, String name, int priority, boolean hasWork, String group, String failure) {
+
+    /** Returns whether its task has recently failed on the node. */
+    public boolean hasFailed() {
+        return !failure.isEmpty();
+    }
+}

@@ -63,6 +63,10 @@ public record ClusterSnapshot(
     /** The holder of a leadership, its lease, and the revision of its record. */
     public record HeldLease(LeaderRecord holder, long lease, long revision) {
 
+        HeldLease withStopOverdue() {
+            return new HeldLease(holder.withStopOverdue(), lease, revision);
+        }
+
         HeldLease ending(String reason) {
             return new HeldLease(holder.ending(reason), lease, revision);
         }

@@ -39,6 +39,9 @@ public sealed interface Decision {
      */
     record Release(long number, Duration timeout, String name, long lease, Optional<HeldLease> last) implements Write {}
 
+    /** Replaces the record of the holder, if it still has the revision in {@code held}. */
+    record Update(long number, Duration timeout, String name, HeldLease held) implements Write {}
+
     /** Creates or updates candidacies of this node, by leadership. */
     record Enter(long number, Duration timeout, SortedMap<String, Candidate> candidacies) implements Write {}
 

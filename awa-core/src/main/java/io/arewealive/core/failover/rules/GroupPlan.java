@@ -26,6 +26,9 @@ import java.util.TreeMap;
  */
 final class GroupPlan {
 
+    /** A failed task has raised the count of another node, too. With this weight, the node on which it failed gets no healthy task in exchange. */
+    private static final int FAILURE_WEIGHT = 2;
+
     private final ClusterSnapshot snapshot;
     private final Map<String, Boolean> own;
     private final Map<String, Successor> successors = new HashMap<>();
@@ -101,7 +104,22 @@ final class GroupPlan {
         return nodes;
     }
 
+    /** Returns the candidates on which the task has failed. If it has failed on all, that says nothing about any of them. */
+    private List<NodeId> failing(List<Candidate> candidates) {
+        List<NodeId> failing = new ArrayList<>();
+        boolean hasAlternative = false;
+        for (Candidate each : candidates) {
+            if (each.hasFailed()) {
+                failing.add(each.node());
+            } else {
+                hasAlternative |= each.hasWork() && LeaderPlacement.isOnline(each, snapshot);
+            }
+        }
+        return hasAlternative ? failing : List.of();
+    }
+
     private final class Group {
+        private final Map<NodeId, Integer> failures = new HashMap<>();
 
         private final Map<NodeId, Integer> counts = new HashMap<>();
         private final Map<NodeId, Queue<Held>> held = new TreeMap<>();
@@ -112,6 +130,8 @@ final class GroupPlan {
         private final Comparator<NodeId> byCount =
                 Comparator.comparingInt(this::count).thenComparing(Comparator.naturalOrder());
 
+        private final Comparator<NodeId> byLoad =
+                Comparator.comparingInt(this::load).thenComparing(Comparator.naturalOrder());
         private int size;
 
         void add(String name, LeadershipState state) {
@@ -122,6 +142,12 @@ final class GroupPlan {
                     .or(() -> state.before().map(FormerHolder::node));
             List<NodeId> others = eligible(state.candidates(), last);
             leader.ifPresent(node -> counts.merge(node, 1, Integer::sum));
+            for (NodeId node : failing(state.candidates())) {
+                others.remove(node);
+                if (!leader.equals(Optional.of(node))) {
+                    failures.merge(node, 1, Integer::sum);
+                }
+            }
             if (others.isEmpty()) {
                 return;
             }
@@ -147,7 +173,7 @@ final class GroupPlan {
         private void assign(List<String> names, List<NodeId> nodes) {
             List<NodeId> takers = new ArrayList<>();
             while (takers.size() < names.size()) {
-                NodeId taker = Collections.min(nodes, byCount);
+                NodeId taker = Collections.min(nodes, byLoad);
                 counts.merge(taker, 1, Integer::sum);
                 takers.add(taker);
             }
@@ -160,8 +186,8 @@ final class GroupPlan {
         private void moveOneFrom(NodeId giver) {
             Queue<Held> movable = Objects.requireNonNull(held.get(giver));
             Held oldest = movable.remove();
-            NodeId taker = Collections.min(oldest.alternatives(), byCount);
-            if (count(giver) - count(taker) > 1) {
+            NodeId taker = Collections.min(oldest.alternatives(), byLoad);
+            if (count(giver) - load(taker) > 1) {
                 excess.add(oldest.name());
                 counts.merge(giver, -1, Integer::sum);
                 counts.merge(taker, 1, Integer::sum);
@@ -169,6 +195,11 @@ final class GroupPlan {
             if (movable.isEmpty()) {
                 held.remove(giver);
             }
+        }
+
+        /** Returns the count that decides whether a node gets more. */
+        private int load(NodeId node) {
+            return count(node) + FAILURE_WEIGHT * failures.getOrDefault(node, 0);
         }
 
         private int count(NodeId node) {

@@ -27,7 +27,8 @@ final class HeldLeadership {
     }
 
     private static final long NEVER = Long.MAX_VALUE;
-    private static final long UNLIMITED_NANOS = Duration.ofDays(365).toNanos();
+    private static final long STOP_OVERDUE_NANOS = Duration.ofMinutes(1).toNanos();
+    static final long UNLIMITED_NANOS = Duration.ofDays(365).toNanos();
     private static final long FOREIGN_RENEWAL_NANOS = Duration.ofHours(1).toNanos();
 
     final String name;
@@ -42,6 +43,7 @@ final class HeldLeadership {
     boolean hasWork;
 
     boolean isResigning;
+    boolean hasTaskFailed;
 
     Stage stage = Stage.WAITING;
     long number;
@@ -78,9 +80,12 @@ final class HeldLeadership {
     /** The value of {@link #frozen} when the leadership was claimed. */
     boolean isFrozen;
 
-    /** How long the lease is renewed during a handover at most, while work on this node is being stopped. */
+    /** How long hooks and packages may take to stop. The lease is renewed that long after a resignation. */
     long handoverNanos;
+    /** The same for tasks and listeners. */
+    long stopTimeoutNanos;
 
+    long stoppingSinceNanos;
     long keptUntilNanos;
 
     HeldLeadership(String name, int priority, boolean preempt) {
@@ -130,6 +135,10 @@ final class HeldLeadership {
         return stage == Stage.STOPPING && nowNanos - keptUntilNanos < 0;
     }
 
+    boolean isStopOverdue(long nowNanos) {
+        return nowNanos - stoppingSinceNanos >= STOP_OVERDUE_NANOS + stopNanos;
+    }
+
     /** Returns whether this node has claimed or holds the leadership, and is not giving it up. */
     boolean isTaken() {
         return stage == Stage.CLAIMING || stage == Stage.HOLDING;
@@ -149,6 +158,7 @@ final class HeldLeadership {
         leads = false;
         isReasonReported = false;
         isResigning = false;
+        hasTaskFailed = false;
         vacantSince = Optional.empty();
         betterSince = Optional.empty();
     }

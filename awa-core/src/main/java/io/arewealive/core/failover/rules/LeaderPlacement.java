@@ -42,6 +42,7 @@ final class LeaderPlacement {
                 .filter(each -> isOnline(each, snapshot) && (each.hasWork() || !someoneHasWork))
                 .sorted(Comparator.comparing((Candidate each) -> isInMaintenance(each))
                         .thenComparing(this::heldItLast)
+                        .thenComparing(Candidate::hasFailed)
                         .thenComparing(Comparator.comparing(Candidate::priority).reversed())
                         .thenComparing(each -> !isPlanned(each))
                         .thenComparing(this::leadsLog)
@@ -94,7 +95,7 @@ final class LeaderPlacement {
     /** Returns an available candidate to which a holder with this priority should hand over. */
     Optional<Candidate> findBetter(int priority) {
         return order.stream()
-                .filter(each -> each.priority() > priority && !isInMaintenance(each))
+                .filter(each -> each.priority() > priority && !isInMaintenance(each) && !each.hasFailed())
                 .findFirst();
     }
 
@@ -111,6 +112,8 @@ final class LeaderPlacement {
                 }
             } else if (isInMaintenance(each)) {
                 why.add(each.name() + " is in maintenance");
+            } else if (each.hasFailed()) {
+                why.add("the task has failed on " + each.name());
             } else if (heldItLast(each)) {
                 why.add(each.name() + " held it last");
             } else {

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param before the name of the previous leader, if known
  * @param why the reasons for electing this node rather than others
  * @param end why it releases the leadership; empty until then
+ * @param isStopOverdue whether a handover has waited for the work of the holder for longer than usual
  */
 public record LeaderRecord(
         NodeId node,
@@ -25,10 +26,28 @@ public record LeaderRecord(
         Instant since,
         Optional<String> before,
         List<String> why,
-        Optional<String> end) {
+        Optional<String> end,
+        boolean isStopOverdue) {
     /** Copies the list. */
     public LeaderRecord {
         why = List.copyOf(why);
+    }
+
+    /** Creates the record of a holder for which no handover waits. */
+    public LeaderRecord(
+            NodeId node,
+            String name,
+            long start,
+            String exitProofDigest,
+            Instant since,
+            Optional<String> before,
+            List<String> why,
+            Optional<String> end) {
+        this(node, name, start, exitProofDigest, since, before, why, end, false);
+    }
+
+    LeaderRecord withStopOverdue() {
+        return new LeaderRecord(node, name, start, exitProofDigest, since, before, why, end, true);
     }
 
     LeaderRecord ending(String reason) {

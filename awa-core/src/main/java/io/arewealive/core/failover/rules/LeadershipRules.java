@@ -64,6 +64,7 @@ public final class LeadershipRules {
     private final LeadershipWrites writes = new LeadershipWrites(decisions::add);
     private final Candidacies candidacies = new Candidacies(writes);
     private final OrphanedLeases orphanedLeases = new OrphanedLeases();
+    private final TaskFailures failures = new TaskFailures();
 
     /** The leases that this process has stopped using. Their records may become visible only afterwards. */
     private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
@@ -114,7 +115,12 @@ public final class LeadershipRules {
         find(name, unused -> true).ifPresent(leadership -> leadership.hasWork = now);
     }
 
-    /** Extends the time that work on this node may take to stop during a handover. The lease is renewed for that long. */
+    /** Sets for how long the lease is renewed while tasks stop after a resignation or withdrawal. */
+    public void setStopTimeout(String name, Duration time) {
+        find(name, unused -> true).ifPresent(leadership -> leadership.stopTimeoutNanos = time.toNanos());
+    }
+
+    /** Extends the time that hooks and packages on this node may take to stop then. The lease is renewed for that long. */
     public void extendHandover(String name, Duration handover) {
         find(name, unused -> true)
                 .ifPresent(leadership ->
@@ -153,6 +159,15 @@ public final class LeadershipRules {
         find(name, leadership -> leadership.stage == Stage.HOLDING).ifPresent(leadership -> {
             leadership.isResigning = true;
             leadership.pausedUntil = Optional.of(nanos + pause.toNanos());
+        });
+    }
+
+    /** Hands the leadership over like {@link #resign}, because its task has failed. */
+    public void taskFailed(String name, String failure, Duration pause, long nanos) {
+        resign(name, pause, nanos);
+        find(name, leadership -> leadership.stage == Stage.HOLDING).ifPresent(leadership -> {
+            leadership.hasTaskFailed = true;
+            failures.add(leadership, failure, nanos);
         });
     }
 
@@ -232,6 +247,10 @@ public final class LeadershipRules {
                 } else if (outcome.isRefused(Refusal.LEASE_GONE)) {
                     refusedRenewal(leadership, renew.leases().size() == 1);
                 }
+            } else if (leadership.isKept(nowNanos)
+                    && leases.contains(leadership.lease)
+                    && outcome.isRefused(Refusal.LEASE_GONE)) {
+                refusedRenewal(leadership, renew.leases().size() == 1);
             }
         }
     }
@@ -240,6 +259,7 @@ public final class LeadershipRules {
     private void refusedRenewal(HeldLeadership leadership, boolean isThisOne) {
         if (isThisOne) {
             leadership.untilNanos = nowNanos;
+            leadership.keptUntilNanos = nowNanos;
             leadership.why = "its lease has ended";
         } else {
             renew(List.of(leadership));
@@ -253,7 +273,7 @@ public final class LeadershipRules {
      */
     public List<Decision> decide(ClusterSnapshot snapshot, long nanos, Instant wall) {
         nowNanos = nanos;
-        deadline = NEVER;
+        deadline = failures.forgetDue(nanos);
         quorum = snapshot.quorum();
         for (long number : writes.lost(nanos)) {
             written(number, new Outcome.Unknown(CommandId.madeAt(0), "no outcome was reported"), nanos);
@@ -264,7 +284,7 @@ public final class LeadershipRules {
         updatePlan(free);
         List<HeldLeadership> due = new ArrayList<>();
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
-            candidacies.update(leadership, snapshot, nowNanos);
+            candidacies.update(leadership, failures.of(leadership), snapshot, nowNanos);
             if (leaderships.size() <= FEW) {
                 candidacies.flush(nowNanos);
             }
@@ -276,7 +296,7 @@ public final class LeadershipRules {
                             Optional.ofNullable(left.get(leadership.name)).map(OrphanedLease::held),
                             wall);
                 case CLAIMING -> {}
-                case STOPPING -> keep(leadership, due);
+                case STOPPING -> keep(leadership, snapshot, due);
                 case HOLDING -> hold(leadership, snapshot, due);
                 case RELEASING -> release(leadership, snapshot);
             }
@@ -440,8 +460,11 @@ public final class LeadershipRules {
         leadership.isObserved |= there;
         if (leadership.isOver(nowNanos)) {
             stop(leadership, leadership.why.isEmpty() ? "its lease was not renewed in time" : leadership.why);
-        } else if (!leadership.isCandidate || leadership.isResigning) {
+        } else if (leadership.hasTaskFailed) {
             handOver(leadership, RESIGNED);
+        } else if (!leadership.isCandidate || leadership.isResigning) {
+            stop(leadership, RESIGNED);
+            leadership.keptUntilNanos += Math.max(leadership.stopTimeoutNanos, leadership.handoverNanos);
         } else if (leadership.stopNanos > leadership.grantedStopNanos || leadership.frozen != leadership.isFrozen) {
             handOver(leadership, "its stop timeout or its behaviour without a quorum has changed");
         } else if (!leadership.hasWork
@@ -493,19 +516,34 @@ public final class LeadershipRules {
                 && plan.filter(each -> each.isExcess(leadership.name)).isPresent();
     }
 
+    /** A move that these rules choose is never urgent enough to let work run twice, so the lease is kept until the work has stopped. */
     private void handOver(HeldLeadership leadership, String why) {
-        leadership.keptUntilNanos = nowNanos + leadership.handoverNanos;
         stop(leadership, why);
+        leadership.keptUntilNanos += HeldLeadership.UNLIMITED_NANOS;
     }
 
-    private void keep(HeldLeadership leadership, List<HeldLeadership> due) {
-        if (leadership.isKept(nowNanos)
-                && nowNanos - leadership.lastAttemptNanos >= timing.renewal().toNanos()) {
-            due.add(leadership);
+    private void keep(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
+        if (!leadership.isKept(nowNanos)
+                || nowNanos - leadership.lastAttemptNanos < timing.renewal().toNanos()) {
+            return;
+        }
+        due.add(leadership);
+        Optional<HeldLease> held = snapshot.leadershipState(leadership.name).held();
+        if (snapshot.quorum()
+                && leadership.isStopOverdue(nowNanos)
+                && leadership.isHeldBy(held)
+                && !held.orElseThrow().holder().isStopOverdue()) {
+            write(new Decision.Update(
+                    writes.nextNumber(),
+                    LeadershipWrites.TIMEOUT,
+                    leadership.name,
+                    held.orElseThrow().withStopOverdue()));
         }
     }
 
     private void stop(HeldLeadership leadership, String why) {
+        leadership.stoppingSinceNanos = nowNanos;
+        leadership.keptUntilNanos = nowNanos;
         givenUp.add(leadership.lease);
         leadership.why = why;
         if (leadership.leads) {
@@ -544,7 +582,8 @@ public final class LeadershipRules {
         Set<HeldLeadership> all = new LinkedHashSet<>(due);
         long halfNanos = timing.renewal().toNanos() / 2;
         leaderships.values().stream()
-                .filter(each -> each.stage == Stage.HOLDING && nowNanos - each.lastAttemptNanos >= halfNanos)
+                .filter(each -> (each.stage == Stage.HOLDING || each.isKept(nowNanos))
+                        && nowNanos - each.lastAttemptNanos >= halfNanos)
                 .forEach(all::add);
         return List.copyOf(all);
     }

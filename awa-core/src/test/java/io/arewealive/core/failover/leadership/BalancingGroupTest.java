@@ -16,10 +16,13 @@ import io.arewealive.core.failover.rules.LeadershipRules;
 import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.failover.rules.Succession;
 import io.arewealive.core.records.RecordCache;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.Problem;
 import io.arewealive.testkit.Effort;
+import io.arewealive.testkit.Statuses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,11 +33,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of several nodes and the real store in virtual time. Writes and stops take random times. */
 class BalancingGroupTest {
@@ -53,6 +58,7 @@ class BalancingGroupTest {
     private int elections;
     private int renewals;
     private int withdrawals;
+    private int healthyStops;
 
     @ParameterizedTest
     @MethodSource("seeds")
@@ -188,6 +194,115 @@ class BalancingGroupTest {
         assertTrue(renewals <= 40, renewals + " writes in 20 intervals");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void chosenMoveKeepsTheLeaseUntilTheTaskHasEndedAndWarnsAfterAMinute(boolean isPreempted) {
+        partitions = isPreempted ? 1 : 2;
+        Instance slow = start();
+        slow.forAll((rules, name) -> rules.enter(name, 0, isPreempted));
+        slow.stopSeconds = 90;
+        run(1);
+        Instance second = start();
+        second.forAll((rules, name) -> rules.enter(name, isPreempted ? 1 : 0, isPreempted));
+
+        run(65);
+        assertEquals(List.of(), problems());
+        run(10);
+        assertEquals(0, second.count());
+        assertTrue(problems().get(0).remedy().matches(".*awa kv lease revoke --force \\d+"), problems()::toString);
+
+        run(30);
+        assertEquals(1, second.count());
+        assertEquals(List.of(), problems());
+    }
+
+    @Test
+    void forcedMoveLeavesTheOtherLeasesOfTheNode() {
+        partitions = 8;
+        Instance slow = start();
+        slow.stopSeconds = 300;
+        run(1);
+        Instance second = start();
+        run(75);
+        String forced = problems().get(0).subject().substring("leadership ".length());
+
+        leaders.remove(forced);
+        slow.apply(new Command.Write(new KvWrite.Revoke(LeadershipController.tokenOf(forced, records.snapshot()))));
+        run(10);
+
+        assertEquals(1, second.count());
+        assertEquals(3, problems().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6, 12, 64})
+    void instanceWhoseTasksFailIsOfferedLessAndLessUntilItIsRepaired(int size) {
+        partitions = size;
+        start();
+        start();
+        run(25);
+        Instance broken = start();
+        broken.fails = name -> true;
+        run(20);
+
+        healthyStops = 0;
+        run(50);
+        assertEquals(0, healthyStops);
+        run(20 * 60);
+        int early = healthyStops;
+        healthyStops = 0;
+        run(20 * 60);
+        assertTrue(early <= 10 && healthyStops < early, early + ", then " + healthyStops);
+
+        broken.fails = name -> false;
+        run(40 * 60);
+        assertEven();
+    }
+
+    @Test
+    void taskThatFailsEverywhereDoesNotKeepANewInstanceFromItsShare() {
+        partitions = 7;
+        start().fails = "p0"::equals;
+        run(20);
+        Instance second = start();
+        second.fails = "p0"::equals;
+
+        run(60);
+
+        assertTrue(leaders.get("p0") == second ? second.count() >= 3 : second.count() >= 2);
+    }
+
+    @Test
+    void preferredInstanceWhoseTaskFailsPreemptsLessAndLessOften() {
+        partitions = 1;
+        start().forAll((rules, name) -> rules.enter(name, 0, true));
+        run(1);
+        Instance broken = start();
+        broken.forAll((rules, name) -> rules.enter(name, 1, true));
+        broken.fails = name -> true;
+
+        run(10 * 60);
+
+        assertEquals(4, healthyStops);
+    }
+
+    private List<Problem> problems() {
+        return LeaderTaskProblems.of(records.snapshot(), Statuses.cluster(List.of()), name -> false, Wording.COMMANDS);
+    }
+
+    /** Ends a lease after its time, unless it is renewed. */
+    private void expireLater(long lease) {
+        var writer = new WriteContext("", 0, 1 << 20, records::changed, other -> {});
+        store.term(lease)
+                .ifPresent(term ->
+                        at(Duration.ofMillis(term.millis()), () -> store.expire(lease, term.renewals(), writer)));
+    }
+
+    private void at(Duration delay, Runnable action) {
+        agenda.computeIfAbsent(nanos + delay.toNanos(), unused -> new ArrayList<>())
+                .add(action);
+    }
+
     private void assertEven() {
         List<Integer> counts = instances.stream().map(Instance::count).toList();
         assertEquals(partitions, leaders.size());
@@ -220,6 +335,8 @@ class BalancingGroupTest {
         final String name = id.toString();
         final LeadershipRules rules = new LeadershipRules(1, name, TIMING);
         boolean isInMaintenance;
+        Predicate<String> fails = task -> false;
+        int stopSeconds;
         long busyUntilNanos;
         long seenRevision = -1;
 
@@ -262,11 +379,21 @@ class BalancingGroupTest {
                 Instance before = leaders.put(lead.name(), this);
                 assertTrue(before == null || before == this, "two leaders");
                 elections += before == null ? 1 : 0;
+                if (before == null && fails.test(lead.name())) {
+                    at(
+                            Duration.ofSeconds(5),
+                            () -> after(
+                                    0,
+                                    () -> rules.taskFailed(lead.name(), "no license", Duration.ofSeconds(1), nanos)));
+                }
             } else if (decision instanceof Decision.Stop stop) {
-                after(20, () -> {
-                    leaders.remove(stop.name());
-                    rules.stopped(stop.name(), stop.token(), nanos);
-                });
+                healthyStops += fails.test(stop.name()) ? 0 : 1;
+                at(
+                        Duration.ofSeconds(stopSeconds),
+                        () -> after(20, () -> {
+                            leaders.remove(stop.name());
+                            rules.stopped(stop.name(), stop.token(), nanos);
+                        }));
             } else if (decision instanceof Decision.Write write) {
                 renewals += write instanceof Decision.Renew ? 1 : 0;
                 withdrawals += write instanceof Decision.Withdraw ? 1 : 0;
@@ -277,7 +404,8 @@ class BalancingGroupTest {
         Outcome apply(Command command) {
             KvWrite write =
                     command instanceof Command.WriteAndPublish both ? both.write() : ((Command.Write) command).write();
-            var context = new WriteContext(KvKeys.ownAuthor(name), 0, 1 << 20, records::changed, lease -> {});
+            var context = new WriteContext(
+                    KvKeys.ownAuthor(name), 0, 1 << 20, records::changed, BalancingGroupTest.this::expireLater);
             return store.apply(write, context).outcome(CommandId.madeAt(0), false);
         }
 

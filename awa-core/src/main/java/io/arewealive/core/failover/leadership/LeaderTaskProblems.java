@@ -1,0 +1,84 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.core.failover.rules.Candidate;
+import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Reports on every node the leader tasks that do not stop or have failed on any of them. */
+public final class LeaderTaskProblems {
+
+    private LeaderTaskProblems() {}
+
+    /**
+     * Returns the problems; none without a quorum, because the records may be outdated.
+     *
+     * @param isReportedElsewhere whether the work of a leadership has problems of its own
+     */
+    public static List<Problem> of(
+            RecordSnapshot records, ClusterStatus status, Predicate<String> isReportedElsewhere, Wording wording) {
+        if (!status.quorum()) {
+            return List.of();
+        }
+        List<Problem> problems = new ArrayList<>();
+        Map<NodeId, SortedMap<String, Candidate>> failed = new HashMap<>();
+        LeadershipStates.of(records).leaderships().forEach((name, state) -> {
+            state.held()
+                    .filter(held -> held.holder().isStopOverdue() && !isReportedElsewhere.test(name))
+                    .ifPresent(held -> problems.add(notStopped(name, held, wording)));
+            for (Candidate each : state.candidates()) {
+                if (each.hasFailed()) {
+                    failed.computeIfAbsent(each.node(), unused -> new TreeMap<>())
+                            .put(name, each);
+                }
+            }
+        });
+        for (NodeStatus node : status.nodes()) {
+            SortedMap<String, Candidate> tasks = failed.get(node.id());
+            if (tasks != null && node.state() == NodeState.ONLINE) {
+                problems.add(failed(node, tasks));
+            }
+        }
+        return problems;
+    }
+
+    private static Problem notStopped(String name, HeldLease held, Wording wording) {
+        String node = held.holder().name();
+        return new Problem(
+                ProblemCode.LEADER_TASK_NOT_STOPPED,
+                Severity.WARNING,
+                "leadership " + name,
+                "its handover has waited for more than a minute: a task or listener on " + node + " has not ended",
+                "wait, or take a thread dump and restart " + node
+                        + "; to force the move, so that the task may run twice: "
+                        + wording.name(Remedies.revokeOwnLease(held.lease())));
+    }
+
+    private static Problem failed(NodeStatus node, SortedMap<String, Candidate> tasks) {
+        Map.Entry<String, Candidate> first = tasks.entrySet().iterator().next();
+        String others = tasks.size() == 1 ? "" : " and " + (tasks.size() - 1) + " more";
+        return new Problem(
+                ProblemCode.LEADER_TASK_FAILED,
+                node.maintenance().isPresent() ? Severity.INFO : Severity.WARNING,
+                node.name(),
+                "it is offered fewer leaderships, because the task of " + first.getKey() + others + " failed there: "
+                        + first.getValue().failure(),
+                "fix the cause that the log of " + node.name()
+                        + " shows; it is tried again after a pause that grows with each attempt, or after its restart");
+    }
+}

@@ -1,0 +1,83 @@
+package io.arewealive.core.failover.rules;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The tasks that have recently failed on this node. While a failure is remembered, no healthy task is stopped to hand that leadership to this node,
+ * and it counts towards this node's share of its group ({@link GroupPlan}).
+ *
+ * <p>After a pause, the failures of a group are forgotten gradually: one, a minute later two, then four. If a task fails again, that starts over after
+ * twice the pause. A broken node is thus tried with a few tasks, less and less often, and a repaired one soon has its share.
+ */
+final class TaskFailures {
+
+    private static final long STEP_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(32).toNanos();
+
+    /** By group; a leadership without one is a group of its own. */
+    private final Map<String, Group> groups = new HashMap<>();
+
+    private record Failure(String text, long nanos) {}
+
+    void add(HeldLeadership leadership, String text, long nowNanos) {
+        groups.computeIfAbsent(groupOf(leadership), unused -> new Group())
+                .add(leadership.name, new Failure(text, nowNanos));
+    }
+
+    /** Returns how the task has failed; empty if no failure is remembered. */
+    String of(HeldLeadership leadership) {
+        Group group = groups.isEmpty() ? null : groups.get(groupOf(leadership));
+        Failure failure = group == null ? null : group.failures.get(leadership.name);
+        return failure == null ? "" : failure.text();
+    }
+
+    /** Forgets the failures whose time is over. Returns when to call this again. */
+    long forgetDue(long nowNanos) {
+        groups.values().removeIf(group -> group.failures.isEmpty() && nowNanos - group.nextNanos >= 0);
+        long deadline = Long.MAX_VALUE;
+        for (Group group : groups.values()) {
+            if (nowNanos - group.nextNanos >= 0) {
+                group.forgetSome(nowNanos);
+            }
+            deadline = Math.min(deadline, group.nextNanos);
+        }
+        return deadline;
+    }
+
+    private static String groupOf(HeldLeadership leadership) {
+        return leadership.group.isEmpty() ? "/" + leadership.name : leadership.group;
+    }
+
+    private static final class Group {
+        private final Map<String, Failure> failures = new LinkedHashMap<>();
+        private long pauseNanos = STEP_NANOS;
+        private long nextNanos;
+
+        /** How many failures were forgotten since the last new one. */
+        private int forgotten;
+
+        /** A task that fails everywhere returns again and again, and must not postpone the others. */
+        void add(String name, Failure failure) {
+            if (failures.put(name, failure) == null) {
+                pauseNanos = forgotten == 0 ? pauseNanos : Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos);
+                forgotten = 0;
+                nextNanos = failure.nanos() + pauseNanos;
+            }
+        }
+
+        void forgetSome(long nowNanos) {
+            List<String> old = failures.entrySet().stream()
+                    .filter(each -> nowNanos - each.getValue().nanos() >= pauseNanos)
+                    .limit(forgotten + 1L)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            old.forEach(failures::remove);
+            forgotten += old.size();
+            nextNanos = nowNanos + (failures.isEmpty() ? MAX_PAUSE_NANOS : STEP_NANOS);
+        }
+    }
+}
