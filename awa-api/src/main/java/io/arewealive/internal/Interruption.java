@@ -1,7 +1,5 @@
 package io.arewealive.internal;
 
-import java.util.Optional;
-
 /** Why a node interrupts a run. The run then counts as failed even if its task returns, because it may have left work undone. */
 public enum Interruption {
     LEASE_LOST("it lost its lease and was interrupted"),
@@ -14,10 +12,8 @@ public enum Interruption {
         this.text = text;
     }
 
-    /** Returns why a run has failed; empty if it has succeeded. */
-    public static Optional<String> failure(Optional<Interruption> interruption, Optional<String> thrown) {
-        return interruption
-                .map(cause -> cause.text + thrown.map(text -> ": " + text).orElse(""))
-                .or(() -> thrown);
+    /** Returns what has happened. */
+    public String text() {
+        return text;
     }
 }

@@ -16,12 +16,10 @@ import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobTask;
 import io.arewealive.failover.Schedule;
 import io.arewealive.internal.DueTimes;
-import io.arewealive.internal.Interruption;
 import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -154,8 +152,7 @@ public final class JobController {
                     "node={} the run of {}: {}",
                     threads.node(),
                     interrupt.name(),
-                    Interruption.failure(Optional.of(interrupt.cause()), Optional.empty())
-                            .orElseThrow());
+                    interrupt.cause().text());
         } else if (decision instanceof JobDecision.Announce job) {
             String next = job.next()
                     .map(time -> time.isAfter(clusterTime.get())

@@ -41,6 +41,11 @@ public final class RenewedLease {
         renewalNanos = Math.max(renewalNanos, sentNanos + intervalNanos);
     }
 
+    /** Returns when the latest confirmed request was sent. */
+    public long confirmedNanos() {
+        return confirmedNanos;
+    }
+
     /** Returns whether the lease is certain to exist at this time. */
     public boolean isCertainAt(long nanos) {
         return nanos - confirmedNanos < tenureNanos;

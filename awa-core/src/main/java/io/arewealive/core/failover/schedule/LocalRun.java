@@ -5,6 +5,7 @@ import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.Attempt;
 import io.arewealive.internal.Interruption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,6 +24,12 @@ final class LocalRun {
     private OptionalLong beganNanos = OptionalLong.empty();
     private boolean isLost;
     private Optional<Interruption> interruption = Optional.empty();
+    private Optional<String> thrown = Optional.empty();
+
+    /** The last renewal before the outage that has interrupted the run, until that outage is over. */
+    private OptionalLong silentSinceNanos = OptionalLong.empty();
+
+    private Optional<Duration> outage = Optional.empty();
 
     LocalRun(ScheduledJob job, ScheduledRun run, long token, RunTiming timing, long claimedNanos) {
         this.job = job;
@@ -72,6 +79,8 @@ final class LocalRun {
         }
         if (isLost || !lease.isCertainAt(nowNanos)) {
             interruption = Optional.of(Interruption.LEASE_LOST);
+            silentSinceNanos =
+                    lease.isCertainAt(nowNanos) ? OptionalLong.empty() : OptionalLong.of(lease.confirmedNanos());
         } else if (nowNanos >= limitNanos()) {
             interruption = Optional.of(Interruption.TIME_LIMIT);
         } else if (nowNanos >= job.stopNanos.orElse(Long.MAX_VALUE)) {
@@ -93,9 +102,30 @@ final class LocalRun {
                 .orElse(Long.MAX_VALUE);
     }
 
-    void ended(Optional<String> thrown, Instant now) {
+    /** Returns whether the end of the run must not be recorded yet, because it states the length of the outage. */
+    boolean isInOutage() {
+        return silentSinceNanos.isPresent();
+    }
+
+    /** An outage is over when the cluster has renewed or ended the lease. */
+    void updateOutage(boolean hasLease, long nowNanos) {
+        if (isInOutage() && (!hasLease || lease.confirmedNanos() != silentSinceNanos.getAsLong())) {
+            outage = Optional.of(Duration.ofNanos(nowNanos - silentSinceNanos.getAsLong()));
+            silentSinceNanos = OptionalLong.empty();
+            run.ended().ifPresent(time -> run = run.endedAs(failure(), run.attempt(), time));
+        }
+    }
+
+    private Optional<String> failure() {
+        return interruption
+                .map(cause -> InterruptionAdvice.failure(cause, thrown, options, outage))
+                .or(() -> thrown);
+    }
+
+    void ended(Optional<String> exception, Instant now) {
+        thrown = exception;
         Attempt result = run.attempt().ended(options, interruption, thrown.isPresent(), !job.isRegistered, now);
-        run = run.endedAs(Interruption.failure(interruption, thrown), result, now);
+        run = run.endedAs(failure(), result, now);
     }
 
     /** Its task was never called, so another node can run this due time even if the job runs at most once. */

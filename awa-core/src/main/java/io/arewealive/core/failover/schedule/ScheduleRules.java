@@ -317,7 +317,8 @@ public final class ScheduleRules {
         if (!hasLease || (entry.run().isPresent() && own.isEmpty())) {
             local.lose();
         }
-        if (!local.hasEnded() && !local.isVoid()) {
+        local.updateOutage(hasLease, nowNanos);
+        if (local.isInOutage() || (!local.hasEnded() && !local.isVoid())) {
             keep(job, local, hasLease, nowNanos);
         } else if (local.isVoid() || own.filter(run -> run.ended().isEmpty()).isEmpty()) {
             job.localRun = Optional.empty();
