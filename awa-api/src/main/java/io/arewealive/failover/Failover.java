@@ -15,8 +15,8 @@ import java.util.Optional;
  * }</pre>
  *
  * <p>Methods are thread-safe. A name consists of 1 to 64 letters, digits, {@code .}, {@code _} and {@code -}, does not begin with
- * {@code -}, and is not {@code .} or {@code ..}; other names cause an {@link IllegalArgumentException}. The name of a lock
- * may have up to 255 bytes, and any characters but {@code /}, spaces and control characters: {@code order:42}.
+ * {@code -}, and is not {@code .} or {@code ..}; other names cause an {@link IllegalArgumentException}. The name of a job
+ * may also contain {@code :}. That of a lock may have up to 255 bytes, and any characters but {@code /}, spaces and control characters: {@code order:42}.
  */
 public interface Failover {
 
@@ -192,7 +192,7 @@ public interface Failover {
         return Polling.until(() -> attemptLock(name, atMost), LockAttempt.Acquired.class::isInstance, timeout);
     }
 
-    /** Returns whether this is a valid name for a leadership, job or driver. Locks accept these names and more. */
+    /** Returns whether this is a valid name for a leadership, job or driver. Jobs and locks accept these names and more. */
     static boolean isName(String name) {
         return FailoverNames.VALID.matcher(name).matches();
     }

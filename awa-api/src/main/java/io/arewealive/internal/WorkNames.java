@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Checks the names of leaderships, jobs, drivers and locks. */
 public final class WorkNames {
-    /** Describes the valid names other than those of locks. */
+    /** Describes the valid names of leaderships and drivers. */
     public static final String RULE =
             "use 1 to 64 letters, digits, '.', '_' and '-', not beginning with '-', and not '.' or '..'";
 
@@ -16,10 +16,19 @@ public final class WorkNames {
 
     private WorkNames() {}
 
-    /** Returns the name of a leadership, job or driver if it is valid, and throws {@link IllegalArgumentException} otherwise. */
+    /** Returns the name of a leadership or driver if it is valid, and throws {@link IllegalArgumentException} otherwise. */
     public static String require(String name) {
         if (!Failover.isName(Objects.requireNonNull(name, "name"))) {
             throw new IllegalArgumentException("\"" + name + "\" is not a valid name: " + RULE);
+        }
+        return name;
+    }
+
+    /** The same for a job, whose name may also contain {@code :}, as before the name of a tenant. */
+    public static String requireOfJob(String name) {
+        if (!Failover.isName(Objects.requireNonNull(name, "name").replace(':', '_'))) {
+            throw new IllegalArgumentException(
+                    "\"" + name + "\" is not a valid name: " + RULE + "; that of a job may also contain ':'");
         }
         return name;
     }

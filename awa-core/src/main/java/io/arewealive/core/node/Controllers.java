@@ -79,6 +79,7 @@ final class Controllers {
         this.exec = resources.exec();
         this.leaderships =
                 closing.add(new LeadershipController(threads, context, new LeaseTimes(config), resources.startup()));
+        config.setting("awa.jobs.max-running").map(Integer::valueOf).ifPresent(leaderships.jobs()::limitRuns);
         this.unservedPackages = new UnservedPackages(context);
         CheckSettings allowed = CheckSettings.of(config);
         var probeTypes = new ProbeTypes();

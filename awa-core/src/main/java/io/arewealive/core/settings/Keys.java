@@ -170,6 +170,11 @@ public final class Keys {
                     ValueTypes.count(16, 1_000_000),
                     "How many events are queued for a slow listener before it receives a resync instead.")
             .defaultsTo("1024");
+    static final KeySpec<Integer> MAX_RUNNING_JOBS = KeySpec.of(
+                    "awa.jobs.max-running",
+                    ValueTypes.count(1, 10_000),
+                    "Maximum number of scheduled jobs that run on this node at the same time; further ones wait.")
+            .documentedDefault("no limit");
     static final KeySpec<Boolean> GUARD = KeySpec.of(
                     "awa.guard",
                     ValueTypes.flag(),
@@ -247,6 +252,7 @@ public final class Keys {
                 NOTIFY_HOLD,
                 EVENTS_QUEUE,
                 GUARD,
+                MAX_RUNNING_JOBS,
                 KEYSTORE,
                 KEYSTORE_PASSWORD,
                 INSECURE,

@@ -69,7 +69,11 @@ final class InMemoryFailover implements Failover {
     public Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
         Objects.requireNonNull(options, "options");
         Objects.requireNonNull(task, "task");
-        return node.compute(() -> jobs.register(checked(name), schedule, options, task));
+        WorkNames.requireOfJob(name);
+        return node.compute(() -> {
+            node.requireOpen();
+            return jobs.register(name, schedule, options, task);
+        });
     }
 
     @Override

@@ -29,6 +29,9 @@ import java.util.function.Supplier;
 public final class JobController {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
+    /** The default size of common connection pools. */
+    private static final int MANY_RUNS = 10;
+
     private final Threads threads;
     private final ScheduleRules rules;
     private final Executor rulesThread;
@@ -38,6 +41,7 @@ public final class JobController {
     private volatile Map<String, String> conflicts = Map.of();
     private volatile boolean isClosing;
     private boolean isUnused = true;
+    private boolean warnsOfManyRuns = true;
 
     /**
      * Creates a controller.
@@ -60,6 +64,14 @@ public final class JobController {
                 threads,
                 (name, thrown) -> rulesThread.execute(() -> rules.ended(name, thrown, clusterTime.get())),
                 name -> rulesThread.execute(() -> rules.declined(name, clusterTime.get())));
+    }
+
+    /** Limits the simultaneous runs of this node. Call it before the first job is registered. */
+    public void limitRuns(int count) {
+        rulesThread.execute(() -> {
+            rules.limitRuns(count);
+            warnsOfManyRuns = false;
+        });
     }
 
     /** Registers a job on this node. */
@@ -146,6 +158,7 @@ public final class JobController {
             submit(write);
         } else if (decision instanceof JobDecision.Begin begin) {
             runs.begin(begin.name(), begin);
+            warnOnceOfManyRuns();
         } else if (decision instanceof JobDecision.Interrupt interrupt) {
             runs.interrupt(interrupt.name());
             LOG.warn(
@@ -162,6 +175,17 @@ public final class JobController {
             LOG.info("node={} job {} ({}) {}", threads.node(), job.name(), job.schedule(), next);
         } else if (decision instanceof JobDecision.BrokenJob broken) {
             threads.failed("the search for the next due time of the job " + broken.name(), broken.cause());
+        }
+    }
+
+    private void warnOnceOfManyRuns() {
+        if (warnsOfManyRuns && runs.count() > MANY_RUNS) {
+            warnsOfManyRuns = false;
+            LOG.warn(
+                    "node={} runs more than {} jobs at the same time; if they share a connection pool or another limited resource,"
+                            + " set awa.jobs.max-running, so that further ones wait",
+                    threads.node(),
+                    MANY_RUNS);
         }
     }
 

@@ -29,6 +29,7 @@ public final class JobRecords {
             (job, fields) -> fields.put("schedule", job.definition().schedule())
                     .putIfSet("skipsMissed", !job.definition().catchesUp())
                     .put("timeLimit", job.definition().timeLimitMillis())
+                    .put("maxRunning", job.definition().maxRunning())
                     .putTime("since", job.since())
                     .put("nodes", job.nodes().stream().map(NodeId::toString).toList())
                     .putIfSet("paused", job.isPaused())
@@ -38,7 +39,8 @@ public final class JobRecords {
                     new JobDefinition(
                             fields.text("schedule"),
                             !fields.flag("skipsMissed", false),
-                            fields.findNumber("timeLimit")),
+                            fields.findNumber("timeLimit"),
+                            fields.findNumber("maxRunning")),
                     fields.findTime("since"),
                     fields.texts("nodes").stream().map(NodeId::parse).toList(),
                     fields.flag("paused", false),

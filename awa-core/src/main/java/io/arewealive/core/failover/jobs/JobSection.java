@@ -3,6 +3,7 @@ package io.arewealive.core.failover.jobs;
 import io.arewealive.core.failover.schedule.JobEntry;
 import io.arewealive.core.failover.schedule.JobHealth;
 import io.arewealive.core.failover.schedule.JobSnapshot;
+import io.arewealive.core.failover.schedule.QueueProgress;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus;
@@ -23,9 +24,10 @@ public record JobSection(List<JobStatus> jobs, List<ScheduleStatus> lastRuns, Li
         List<JobStatus> jobs = new ArrayList<>();
         List<ScheduleStatus> lastRuns = new ArrayList<>();
         List<RunStatus> runs = new ArrayList<>();
+        var queues = new QueueProgress(snapshot, now);
         for (Supplier<JobEntry> stored : snapshot.entries().values()) {
             JobEntry entry = stored.get();
-            JobStatus job = new JobHealth(snapshot, entry, now).status();
+            JobStatus job = new JobHealth(snapshot, entry, queues, now).status();
             jobs.add(job);
             snapshot.observedRun(entry).ifPresent(run -> {
                 lastRuns.add(new ScheduleStatus(

@@ -86,6 +86,10 @@ final class JobThreads {
         return tasks.containsKey(name);
     }
 
+    synchronized int count() {
+        return running.size();
+    }
+
     synchronized boolean hasTasks() {
         return !tasks.isEmpty();
     }

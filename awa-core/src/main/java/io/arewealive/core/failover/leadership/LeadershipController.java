@@ -383,7 +383,8 @@ public final class LeadershipController implements Failover, AutoCloseable {
     public Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
         Objects.requireNonNull(options, "options");
         Objects.requireNonNull(task, "task");
-        begin(name);
+        WorkNames.requireOfJob(name);
+        begin();
         return jobs.register(name, schedule, options, task);
     }
 

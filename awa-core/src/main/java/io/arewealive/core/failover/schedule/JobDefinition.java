@@ -8,5 +8,7 @@ import java.util.OptionalLong;
  *
  * @param schedule the text of its {@link DueTimes}
  * @param catchesUp whether missed due times are made up
+ * @param maxRunning the limit of its node for simultaneous runs
  */
-public record JobDefinition(String schedule, boolean catchesUp, OptionalLong timeLimitMillis) {}
+public record JobDefinition(
+        String schedule, boolean catchesUp, OptionalLong timeLimitMillis, OptionalLong maxRunning) {}

@@ -32,8 +32,8 @@ public record JobEntry(
 
     /** Returns the record of the job, or a substitute for one that only earlier versions have run. */
     public StoredJob jobOrDefault() {
-        return job.orElseGet(() -> StoredJob.of(
-                new JobDefinition(run.map(ScheduledRun::schedule).orElse(""), true, OptionalLong.empty())));
+        return job.orElseGet(() -> StoredJob.of(new JobDefinition(
+                run.map(ScheduledRun::schedule).orElse(""), true, OptionalLong.empty(), OptionalLong.empty())));
     }
 
     /**

@@ -13,9 +13,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Determines the state of a job from its records, on any node. */
-public record JobHealth(JobSnapshot snapshot, JobEntry entry, Instant now) {
+public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queues, Instant now) {
     /** How late a run may begin, or end after its time limit. */
-    private static final Duration TOLERANCE = Duration.ofSeconds(10);
+    static final Duration TOLERANCE = Duration.ofSeconds(10);
 
     private static final Duration MAX_OVERRUN = Duration.ofMinutes(1);
     private static final int MAX_OVERRUN_DUE_TIMES = 10;
@@ -56,8 +56,8 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, Instant now) {
         if (snapshot.nodesOf(entry).isEmpty() && snapshot.earlierVersions().isEmpty()) {
             return status(JobState.UNREGISTERED, Optional.empty(), problem);
         }
-        if (missed.isPresent() && entry.job().isPresent()) {
-            String cause = canRun() ? "" : ": no instance that has the job is online";
+        if (missed.isPresent() && entry.job().isPresent() && !queues.advances(entry)) {
+            String cause = causeOfDelay();
             return status(JobState.OVERDUE, next, missed.map(time -> "the run of " + time + " has not begun" + cause));
         }
         if (entry.jobOrDefault().isPaused()) {
@@ -74,6 +74,13 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, Instant now) {
                 entry.run().flatMap(run -> run.history(entry.name()).lastSuccess());
         return new JobStatus(
                 entry.name(), definition().schedule(), state, snapshot.nodesOf(entry), next, success, problem);
+    }
+
+    private String causeOfDelay() {
+        if (!canRun()) {
+            return ": no instance that has the job is online";
+        }
+        return queues.isQueued(entry) ? ": it waits for other runs, which do not end (awa.jobs.max-running)" : "";
     }
 
     private JobDefinition definition() {

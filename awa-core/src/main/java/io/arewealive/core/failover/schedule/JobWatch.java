@@ -43,13 +43,14 @@ final class JobWatch {
         isPostponed = false;
         Map<String, Long> pending = new HashMap<>();
         List<JobDecision> writes = new ArrayList<>();
+        var queues = new QueueProgress(snapshot, wall);
         for (var jobs = snapshot.entries().values().iterator();
                 jobs.hasNext() && pending.size() < MAX_PENDING_ALERTS; ) {
             JobEntry entry = jobs.next().get();
             if (!snapshot.quorum() || !snapshot.complete() || entry.job().isEmpty()) {
                 continue;
             }
-            var health = new JobHealth(snapshot, entry, wall);
+            var health = new JobHealth(snapshot, entry, queues, wall);
             JobStatus status = health.status();
             String alert = alert(health, status);
             if (!alert.equals(entry.job().get().alert())) {

@@ -49,6 +49,7 @@ public final class ScheduleRules {
     private final WriteLimit otherWrites = new WriteLimit(writes);
     private final JobRegistrations registrations = new JobRegistrations(otherWrites, agenda);
     private final ScheduleConflicts conflicts = new ScheduleConflicts();
+    private final RunQueue queue = new RunQueue();
 
     /** The jobs that wait for the claim of another node, or for a run without a lease. */
     private final Set<String> waitingForOthers = new HashSet<>();
@@ -83,6 +84,11 @@ public final class ScheduleRules {
         leadershipTiming = timing;
     }
 
+    /** Limits the simultaneous runs of this node. Call it before the first job is registered. */
+    public void limitRuns(int runs) {
+        queue.setLimit(runs);
+    }
+
     /**
      * Registers a job on this node.
      *
@@ -92,8 +98,8 @@ public final class ScheduleRules {
     public void enter(String name, DueTimes due, boolean catchesUp, JobOptions options, Instant now) {
         OptionalLong limit =
                 options.timeLimit().stream().mapToLong(Duration::toMillis).findAny();
-        var definition =
-                new ScheduledJob.Definition(due, options, new JobDefinition(due.text(), catchesUp, limit), now);
+        var definition = new ScheduledJob.Definition(
+                due, options, new JobDefinition(due.text(), catchesUp, limit, queue.limit()), now);
         ScheduledJob job = jobs.computeIfAbsent(name, unused -> new ScheduledJob(name, definition));
         job.definition = definition;
         job.isRegistered = !isClosing;
@@ -183,6 +189,7 @@ public final class ScheduleRules {
         runWrites.resume(evaluate, nowNanos);
         otherWrites.resume(evaluate, nowNanos);
         due.forEach(evaluate);
+        queue.advance(runWrites, evaluate);
         agenda.evaluated();
         decisions.addAll(watch.decide(
                 snapshot, !writes.isEmpty() || !decisions.isEmpty() || agenda.hasShortWaits(), nowNanos, wall));
@@ -227,6 +234,9 @@ public final class ScheduleRules {
                 decisions.add(new JobDecision.BrokenJob(name, e));
             }
             conflicts.update(job, entry, snapshot);
+            if (queue.limit().isPresent()) {
+                queue.evaluated(name, isClaiming(job, entry, nowNanos), job.localRun);
+            }
         }
         if (job == null || job.localRun.isEmpty()) {
             abandonedRuns.decide(entry, snapshot, nowNanos).ifPresent(decisions::add);
@@ -334,7 +344,9 @@ public final class ScheduleRules {
 
     /** A lease that still exists is renewed after an interruption, too, so that other nodes wait for a task that is slow to stop. */
     private void keep(ScheduledJob job, LocalRun local, boolean hasLease, long nowNanos) {
-        local.decide(nowNanos).ifPresent(decisions::add);
+        if (local.hasBegun() || !job.isRegistered || queue.mayBegin()) {
+            local.decide(nowNanos).ifPresent(decisions::add);
+        }
         if (local.hasBegun()) {
             job.claim = Optional.empty();
             job.lastLocalRun = Optional.of(local.run());
@@ -353,6 +365,13 @@ public final class ScheduleRules {
         agenda.addAt(job.name, Math.min(local.lease.deadlineNanos(nowNanos), local.deadlineNanos()));
     }
 
+    private boolean isClaiming(ScheduledJob job, JobEntry entry, long nowNanos) {
+        return job.claim
+                        .filter(claim -> claim.revision() == entry.runRevision())
+                        .isPresent()
+                && isWriting(job, entry, nowNanos);
+    }
+
     /** Returns whether a write is pending, or was made so recently that its result may not be visible yet. */
     private boolean isWriting(ScheduledJob job, JobEntry entry, long nowNanos) {
         if (job.writtenOver.filter(over -> over == entry.runRevision()).isPresent()) {
@@ -365,7 +384,7 @@ public final class ScheduleRules {
 
     private Optional<NextRun> next(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, Instant wall) {
         DueTimes times = job.definition.times();
-        boolean catchesUp = job.definition.stored().catchesUp();
+        boolean catchesUp = job.definition.stored().catchesUp() || queue.contains(job.name);
         // A due time whose run lost its lease before it began is still due.
         Instant done = entry.run()
                 .filter(run ->
@@ -389,7 +408,9 @@ public final class ScheduleRules {
             if (hasTurn) {
                 waitingForOthers.add(job.name);
             }
-        } else if (snapshot.quorum() && runWrites.admits(job.name, turn.toEpochMilli())) {
+        } else if (snapshot.quorum()
+                && queue.admits(job.name, next.at())
+                && runWrites.admits(job.name, turn.toEpochMilli())) {
             RunHistory earlier = snapshot.observedRun(entry)
                     .map(last -> last.history(job.name))
                     .orElse(RunHistory.EMPTY);

@@ -38,9 +38,17 @@ final class Timers<T extends Comparable<T>> {
         return byTime.isEmpty() ? Optional.empty() : Optional.of(byTime.firstKey());
     }
 
+    Optional<T> timeOf(String job) {
+        return Optional.ofNullable(byJob.get(job));
+    }
+
+    String firstJob() {
+        return byTime.firstEntry().getValue().iterator().next();
+    }
+
     /** Removes the job with the earliest time. */
     String takeFirst() {
-        String job = byTime.firstEntry().getValue().iterator().next();
+        String job = firstJob();
         cancel(job);
         return job;
     }

@@ -37,9 +37,13 @@ final class WriteLimit {
      * @param rank the lowest is resumed first. It should differ between nodes, whose writes for the same job would conflict
      */
     boolean admits(String job, long rank) {
-        if (pending >= limit) {
+        if (!hasRoom()) {
             waiting.set(job, rank);
         }
+        return hasRoom();
+    }
+
+    boolean hasRoom() {
         return pending < limit;
     }
 
@@ -67,7 +71,7 @@ final class WriteLimit {
             }
         }
         answered.clear();
-        while (pending < limit && !waiting.isEmpty()) {
+        while (hasRoom() && !waiting.isEmpty()) {
             evaluate.accept(waiting.takeFirst());
         }
     }

@@ -57,6 +57,7 @@ class JobLeaseTest {
         cluster.a.rules.withdraw(JOB, cluster.nanos());
         cluster.a.rules.ended(JOB, Optional.empty(), Instant.EPOCH);
         cluster.run(100);
+        cluster.run(500);
         assertEquals(RunState.FAILED, shownOutcome());
         assertEquals(List.of(), cluster.store.terms());
     }
