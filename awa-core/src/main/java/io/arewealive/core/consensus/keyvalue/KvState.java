@@ -45,7 +45,7 @@ public final class KvState implements KvView {
     public static final String LOCK_ENDS = "lock-end/";
 
     /** Maximum size of the keys below {@code awa/}, in bytes. Sufficient for thousands of small records. */
-    static final long MAX_OWN_BYTES = 8 << 20;
+    public static final long MAX_OWN_BYTES = 8 << 20;
 
     /** Approximate size of a key in addition to its name and value, in bytes. */
     static final int OVERHEAD = 64;

@@ -22,7 +22,7 @@ public final class JobCommands {
         if (write instanceof JobDecision.ClaimRun claim) {
             return new Command.Write(claim(claim));
         } else if (write instanceof JobDecision.EndRun end) {
-            JobEvents.End ended = JobEvents.ofEnd(end.entry(), end.run());
+            JobEvents.End ended = end.end();
             KvWrite outcome = JobRecords.RUNS.writeAt(
                     end.entry().runRevision(), end.entry().name(), ended.run());
             return command(

@@ -134,6 +134,7 @@ public final class JobController {
         JobSnapshot snapshot = JobEntries.snapshot(
                 records, node.status(), node.joined() && node.status().quorum());
         rules.setTiming(timing);
+        rules.setRecordBytes(node.keys().view().totals().ownBytes());
         rules.leasesLostAt(node.keys().freshness().leasesLostAtNanos());
         for (JobDecision decision : rules.decide(snapshot, threads.nowNanos(), clusterTime.get())) {
             threads.reportingFailures("a step of a job", () -> execute(decision))

@@ -125,7 +125,7 @@ public final class JobRecords {
                 .put("state", run.outcome())
                 .put("began", run.began().toEpochMilli())
                 .put("millis", run.durationMillis())
-                .put("message", run.message().map(text -> shortened(text, MAX_EARLIER_MESSAGE)));
+                .put("message", run.message().map(text -> ScheduledRun.shortened(text, MAX_EARLIER_MESSAGE)));
     }
 
     private static RunStatus readEarlier(RecordFields fields) {
@@ -142,11 +142,5 @@ public final class JobRecords {
 
     private static OptionalLong unless(int defaultValue, int value) {
         return value == defaultValue ? OptionalLong.empty() : OptionalLong.of(value);
-    }
-
-    static String shortened(String text, int length) {
-        return text.length() <= length
-                ? text
-                : text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length) + "…";
     }
 }

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.jobs;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.CallbackPool;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.failover.schedule.ScheduledRun;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
 import io.arewealive.failover.JobTask;
@@ -140,7 +141,7 @@ final class JobThreads {
             task.run(run);
         } catch (Throwable e) {
             thrown = Optional.of(e.getClass().getName()); // its toString may fail
-            thrown = Optional.of(JobRecords.shortened(e.toString(), MAX_MESSAGE_LENGTH));
+            thrown = Optional.of(ScheduledRun.shortened(e.toString(), MAX_MESSAGE_LENGTH));
             LOG.warn(
                     "node={} job {}: attempt {} of the run of {} failed",
                     threads.node(),

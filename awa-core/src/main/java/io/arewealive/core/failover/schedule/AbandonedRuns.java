@@ -64,7 +64,7 @@ final class AbandonedRuns {
         return Optional.of(new JobDecision.EndRun(
                 limit.add(entry.name(), nowNanos, outcome -> {}),
                 entry,
-                run.lost(),
+                JobEvents.ofEnd(entry, run.lost()),
                 lease.map(RunLease::number).orElse(0L)));
     }
 

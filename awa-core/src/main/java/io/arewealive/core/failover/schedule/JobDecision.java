@@ -25,8 +25,8 @@ public sealed interface JobDecision {
     /** Renews the lease of a run. */
     record RenewRun(long number, long lease) implements Write {}
 
-    /** Records the outcome of a run, and releases its lease unless that is 0. */
-    record EndRun(long number, JobEntry entry, ScheduledRun run, long lease) implements Write {}
+    /** Records the outcome of a run with its event, and releases its lease unless that is 0. */
+    record EndRun(long number, JobEntry entry, JobEvents.End end, long lease) implements Write {}
 
     /** Releases the lease of a run whose record has been deleted or replaced. */
     record ReleaseRun(long number, long lease) implements Write {}

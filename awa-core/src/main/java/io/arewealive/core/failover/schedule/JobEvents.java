@@ -22,10 +22,16 @@ public final class JobEvents {
     }
 
     /** A run that has ended, as it is to be stored, and its event. */
-    public record End(ScheduledRun run, Optional<ClusterEventDraft> event) {}
+    public record End(ScheduledRun run, Optional<ClusterEventDraft> event) {
+
+        /** The event keeps the whole message. */
+        End within(RecordSpace space) {
+            return new End(space.fit(run), event);
+        }
+    }
 
     /** Describes the end of a run. A job that keeps failing has one alert an hour, and a success is an event only after an alert. */
-    public static End ofEnd(JobEntry entry, ScheduledRun run) {
+    static End ofEnd(JobEntry entry, ScheduledRun run) {
         Optional<Instant> alerted = entry.run().flatMap(ScheduledRun::alerted);
         if (run.state() == RunState.DONE) {
             return new End(

@@ -54,6 +54,9 @@ public final class ScheduleRules {
     /** The jobs that wait for the claim of another node, or for a run without a lease. */
     private final Set<String> waitingForOthers = new HashSet<>();
 
+    /** The jobs whose last run is being stored in a smaller form. */
+    private final Set<String> trimming = new HashSet<>();
+
     private final JobWatch watch = new JobWatch();
     private final List<JobDecision> decisions = new ArrayList<>();
 
@@ -64,6 +67,7 @@ public final class ScheduleRules {
     private OptionalLong leasesLostAt = OptionalLong.empty();
 
     private LeaseTiming leadershipTiming;
+    private RecordSpace space = RecordSpace.AMPLE;
 
     /**
      * Creates the rules for one start of a node.
@@ -82,6 +86,15 @@ public final class ScheduleRules {
     /** Changes the shortest lease of future runs. */
     public void setTiming(LeaseTiming timing) {
         leadershipTiming = timing;
+    }
+
+    /** Reports the size of all of AWA's records. */
+    public void setRecordBytes(long bytes) {
+        RecordSpace before = space;
+        space = before.at(bytes);
+        if (space == RecordSpace.EXHAUSTED && before != space) {
+            agenda.addAll();
+        }
     }
 
     /** Limits the simultaneous runs of this node. Call it before the first job is registered. */
@@ -240,9 +253,24 @@ public final class ScheduleRules {
         }
         if (job == null || job.localRun.isEmpty()) {
             abandonedRuns.decide(entry, snapshot, nowNanos).ifPresent(decisions::add);
+            if (space == RecordSpace.EXHAUSTED && snapshot.quorum() && !isClosing) {
+                entry.run().ifPresent(run -> trim(entry, run, snapshot, nowNanos));
+            }
         }
         if (!isClosing) {
             registrations.decide(entry, jobs.get(name), snapshot, nowNanos).ifPresent(decisions::add);
+        }
+    }
+
+    private void trim(JobEntry entry, ScheduledRun run, JobSnapshot snapshot, long nowNanos) {
+        ScheduledRun smaller = space.fit(run);
+        if (run.state() != RunState.RUNNING
+                && !smaller.equals(run)
+                && !trimming.contains(entry.name())
+                && otherWrites.admits(entry.name(), snapshot.self())) {
+            trimming.add(entry.name());
+            long number = otherWrites.add(entry.name(), nowNanos, outcome -> trimming.remove(entry.name()));
+            decisions.add(new JobDecision.EndRun(number, entry, new JobEvents.End(smaller, Optional.empty()), 0));
         }
     }
 
@@ -338,7 +366,10 @@ public final class ScheduleRules {
             agenda.addAt(job.name, nowNanos);
         } else if (!isWriting(job, entry, nowNanos)) {
             decisions.add(new JobDecision.EndRun(
-                    beginWrite(job, entry.runRevision(), nowNanos), entry, local.run(), hasLease ? local.token : 0));
+                    beginWrite(job, entry.runRevision(), nowNanos),
+                    entry,
+                    JobEvents.ofEnd(entry, local.run()).within(space),
+                    hasLease ? local.token : 0));
         }
     }
 
@@ -431,7 +462,11 @@ public final class ScheduleRules {
             RunTiming timing = timing(job, next.due());
             job.claimed(entry.runRevision(), nowNanos, timing);
             decisions.add(new JobDecision.ClaimRun(
-                    beginWrite(job, entry.runRevision(), nowNanos), entry, run, exitProofDigest, timing.timeToLive()));
+                    beginWrite(job, entry.runRevision(), nowNanos),
+                    entry,
+                    space.fit(run),
+                    exitProofDigest,
+                    timing.timeToLive()));
         }
     }
 

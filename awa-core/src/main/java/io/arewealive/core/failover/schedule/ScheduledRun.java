@@ -92,6 +92,30 @@ public record ScheduledRun(
                 schedule, due, node, name, start, state, began, ended, message, isLeased, attempt, earlier, time);
     }
 
+    ScheduledRun withoutHistory(Optional<String> text) {
+        return new ScheduledRun(
+                schedule,
+                due,
+                node,
+                name,
+                start,
+                state,
+                began,
+                ended,
+                text,
+                isLeased,
+                attempt,
+                earlier.limitedTo(0),
+                alerted);
+    }
+
+    /** Returns the beginning of a message. */
+    public static String shortened(String text, int length) {
+        return text.length() <= length
+                ? text
+                : text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length) + "…";
+    }
+
     /** Returns the runs of the job up to this one. */
     public RunHistory history(String job) {
         OptionalLong millis = ended.stream()

@@ -2,6 +2,7 @@ package io.arewealive.core.failover.jobs;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.failover.rules.LeaseTiming;
@@ -34,6 +35,8 @@ final class TenantJobs {
     final List<String> begun = new ArrayList<>();
     int alerts;
     int mostRuns;
+    int refusedAsFull;
+    boolean savesSpace = true;
     Duration runTime = Duration.ofSeconds(3);
     Optional<String> failure = Optional.empty();
 
@@ -80,6 +83,7 @@ final class TenantJobs {
             }
             for (int i = 0; i < nodes.size(); i++) {
                 ScheduleRules rules = nodes.get(i);
+                rules.setRecordBytes(savesSpace ? store.totals().ownBytes() : 0);
                 rules.decide(snapshot(i), now.toEpochMilli() * 1_000_000, now)
                         .forEach(decision -> execute(rules, decision));
             }
@@ -91,8 +95,10 @@ final class TenantJobs {
     }
 
     Outcome apply(KvWrite write) {
-        return store.apply(write, new WriteContext("", 0, 1 << 20, records::changed, lease -> {}))
+        Outcome outcome = store.apply(write, new WriteContext("", 0, 1 << 20, records::changed, lease -> {}))
                 .outcome(CommandId.madeAt(0), false);
+        refusedAsFull += outcome.isRefused(Refusal.FULL) ? 1 : 0;
+        return outcome;
     }
 
     private void execute(ScheduleRules rules, JobDecision decision) {
