@@ -1,8 +1,10 @@
 package io.arewealive.failover;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -11,8 +13,8 @@ import java.util.Optional;
  */
 public final class JobOptions {
     /** The defaults of all options. */
-    public static final JobOptions DEFAULT =
-            new JobOptions(Optional.empty(), 0, Duration.ZERO, false, Optional.empty(), Optional.empty(), false);
+    public static final JobOptions DEFAULT = new JobOptions(
+            Optional.empty(), 0, Duration.ZERO, false, Optional.empty(), Optional.empty(), false, List.of());
 
     /** How long {@link io.arewealive.Awa#close} lets a run continue, unless its job has {@link #withStopTimeout another time}. */
     public static final Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -26,6 +28,7 @@ public final class JobOptions {
     private final Optional<Duration> timeLimit;
     private final Optional<Duration> stopTimeout;
     private final boolean isFixedDelay;
+    private final List<JobInterceptor> interceptors;
 
     private JobOptions(
             Optional<Duration> lease,
@@ -34,7 +37,8 @@ public final class JobOptions {
             boolean isRerunIfLost,
             Optional<Duration> timeLimit,
             Optional<Duration> stopTimeout,
-            boolean isFixedDelay) {
+            boolean isFixedDelay,
+            List<JobInterceptor> interceptors) {
         this.lease = lease;
         this.retries = retries;
         this.retryDelay = retryDelay;
@@ -42,6 +46,7 @@ public final class JobOptions {
         this.timeLimit = timeLimit;
         this.stopTimeout = stopTimeout;
         this.isFixedDelay = isFixedDelay;
+        this.interceptors = List.copyOf(interceptors);
     }
 
     /**
@@ -58,7 +63,14 @@ public final class JobOptions {
     public JobOptions withLease(Duration time) {
         requireRange("lease", time, 1, 1);
         return new JobOptions(
-                Optional.of(time), retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, isFixedDelay);
+                Optional.of(time),
+                retries,
+                retryDelay,
+                isRerunIfLost,
+                timeLimit,
+                stopTimeout,
+                isFixedDelay,
+                interceptors);
     }
 
     /**
@@ -73,7 +85,7 @@ public final class JobOptions {
             throw new IllegalArgumentException("a job's " + count + " retries must lie between 0 and " + MAX_RETRIES);
         }
         requireRange("retry delay", delay, 0, 24);
-        return new JobOptions(lease, count, delay, isRerunIfLost, timeLimit, stopTimeout, isFixedDelay);
+        return new JobOptions(lease, count, delay, isRerunIfLost, timeLimit, stopTimeout, isFixedDelay, interceptors);
     }
 
     /**
@@ -81,7 +93,7 @@ public final class JobOptions {
      * idempotent: the lost run may have done any part of its work, or all of it.
      */
     public JobOptions withRerunIfLost() {
-        return new JobOptions(lease, retries, retryDelay, true, timeLimit, stopTimeout, isFixedDelay);
+        return new JobOptions(lease, retries, retryDelay, true, timeLimit, stopTimeout, isFixedDelay, interceptors);
     }
 
     /**
@@ -91,7 +103,8 @@ public final class JobOptions {
      */
     public JobOptions withTimeLimit(Duration time) {
         requireRange("time limit", time, 1, 720);
-        return new JobOptions(lease, retries, retryDelay, isRerunIfLost, Optional.of(time), stopTimeout, isFixedDelay);
+        return new JobOptions(
+                lease, retries, retryDelay, isRerunIfLost, Optional.of(time), stopTimeout, isFixedDelay, interceptors);
     }
 
     /**
@@ -102,7 +115,8 @@ public final class JobOptions {
      */
     public JobOptions withStopTimeout(Duration time) {
         requireRange("stop timeout", time, 0, 24);
-        return new JobOptions(lease, retries, retryDelay, isRerunIfLost, timeLimit, Optional.of(time), isFixedDelay);
+        return new JobOptions(
+                lease, retries, retryDelay, isRerunIfLost, timeLimit, Optional.of(time), isFixedDelay, interceptors);
     }
 
     /**
@@ -110,7 +124,14 @@ public final class JobOptions {
      * A late run is never skipped.
      */
     public JobOptions withFixedDelay() {
-        return new JobOptions(lease, retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, true);
+        return new JobOptions(lease, retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, true, interceptors);
+    }
+
+    /** Returns a copy with a further interceptor. The one that was added first is the outermost. */
+    public JobOptions withInterceptor(JobInterceptor interceptor) {
+        List<JobInterceptor> all = new ArrayList<>(interceptors);
+        all.add(Objects.requireNonNull(interceptor, "interceptor"));
+        return new JobOptions(lease, retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, isFixedDelay, all);
     }
 
     private static void requireRange(String option, Duration time, int minSeconds, int maxHours) {
@@ -156,6 +177,11 @@ public final class JobOptions {
         return isFixedDelay;
     }
 
+    /** Returns the interceptors, the outermost first. */
+    public List<JobInterceptor> interceptors() {
+        return interceptors;
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof JobOptions options && values().equals(options.values());
@@ -167,7 +193,7 @@ public final class JobOptions {
     }
 
     private List<Object> values() {
-        return List.of(lease, retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, isFixedDelay);
+        return List.of(lease, retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, isFixedDelay, interceptors);
     }
 
     @Override

@@ -187,6 +187,36 @@ abstract class AwaContract {
     }
 
     @Test
+    void jobRunsWithinItsInterceptorsAndWithTheClassLoaderOfItsRegistration() throws InterruptedException {
+        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        JobOptions options = JobOptions.DEFAULT
+                .withInterceptor((name, run, task) -> {
+                    seen.add(name);
+                    task.run(run);
+                })
+                .withInterceptor((name, run, task) -> {
+                    seen.add(run.attempt());
+                    task.run(run);
+                });
+        Thread caller = Thread.currentThread();
+        ClassLoader loader = new ClassLoader(caller.getContextClassLoader()) {};
+        caller.setContextClassLoader(loader);
+        Registration job = failover()
+                .schedule(
+                        "report:acme",
+                        Schedule.every(Duration.ofDays(300)),
+                        options,
+                        run -> seen.add(Thread.currentThread().getContextClassLoader()));
+        caller.setContextClassLoader(loader.getParent());
+
+        awa().jobs().runNow("report:acme").orElseThrow();
+
+        assertEquals(List.of("report:acme", 1, loader), List.of(next(seen), next(seen), next(seen)));
+        job.close();
+        awaiting().until(() -> awa().jobs().forget("report:acme").isDone());
+    }
+
+    @Test
     void operatorRunsPausesAndForgetsJob() throws InterruptedException {
         BlockingQueue<Integer> attempts = new LinkedBlockingQueue<>();
         Registration job = failover()

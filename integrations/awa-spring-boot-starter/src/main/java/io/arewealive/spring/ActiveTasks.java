@@ -1,16 +1,20 @@
 package io.arewealive.spring;
 
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.JobInterceptor;
+import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
 import io.arewealive.failover.JobTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.Schedule;
 import io.arewealive.part.Registration;
+import io.micrometer.observation.ObservationRegistry;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +33,7 @@ final class ActiveTasks {
     private static final Duration MAX_STOP_TIMEOUT = Duration.ofDays(1);
 
     private final Failover failover;
+    private final ConfigurableListableBeanFactory beans;
     private final UnaryOperator<String> resolver;
     private final ConfigurableEnvironment environment;
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
@@ -40,13 +45,18 @@ final class ActiveTasks {
     /** The balancing groups, by leadership. */
     private final Map<String, String> groups = new ConcurrentHashMap<>();
 
-    ActiveTasks(Failover failover, UnaryOperator<String> resolver, ConfigurableEnvironment environment) {
+    ActiveTasks(
+            Failover failover,
+            ConfigurableListableBeanFactory beans,
+            UnaryOperator<String> resolver,
+            ConfigurableEnvironment environment) {
         this.failover = failover;
+        this.beans = beans;
         this.resolver = resolver;
         this.environment = environment;
     }
 
-    void register(ConfigurableListableBeanFactory beans) {
+    void register() {
         TaskMethod.findAll(beans, LeaderOnly.class).forEach(task -> {
             TaskWarnings.checkAsync(task);
             TaskWarnings.checkFirstCall(task, resolver);
@@ -131,8 +141,21 @@ final class ActiveTasks {
         }
         TaskWarnings.checkAsync(task);
         TaskWarnings.checkZone(task, attributes, ZoneId.systemDefault());
-        JobTask job = run -> calls.runEvenIfClosed(() -> task.invoke(task.takes(JobRun.class) ? run : run.due()));
-        jobs.put(name, failover.schedule(name, schedule, attributes.options().withStopTimeout(stopTimeout()), job));
+        JobOptions options = attributes.options().withStopTimeout(stopTimeout());
+        for (JobInterceptor interceptor : interceptors(task)) {
+            options = options.withInterceptor(interceptor);
+        }
+        JobTask job = run -> task.invoke(task.takes(JobRun.class) ? run : run.due());
+        jobs.put(name, failover.schedule(name, schedule, options, job));
+    }
+
+    private List<JobInterceptor> interceptors(TaskMethod<?> task) {
+        List<JobInterceptor> all = new ArrayList<>();
+        all.add((job, run, next) -> calls.runEvenIfClosed(() -> next.run(run)));
+        beans.getBeanProvider(ObservationRegistry.class)
+                .ifUnique(registry -> all.add(new JobObservation(registry, task)));
+        beans.getBeanProvider(JobInterceptor.class).orderedStream().forEach(all::add);
+        return all;
     }
 
     /** The last tenth of the phase lets an interrupted run end while the beans still work. */

@@ -14,6 +14,9 @@ import java.lang.annotation.Target;
  * time, or a {@link io.arewealive.failover.JobRun}, which also has the attempt and the fencing token. Texts may contain
  * placeholders and expressions. Durations are written as {@code 20s} or {@code PT2M}.
  *
+ * <p>Each run has the observation of a {@code @Scheduled} method, and passes all {@link io.arewealive.failover.JobInterceptor} beans. A run can be
+ * interrupted, and {@code @Transactional} commits on an {@link InterruptedException} unless it has {@code rollbackFor}.
+ *
  * @see io.arewealive.failover.Failover#schedule
  */
 @Documented

@@ -1,10 +1,13 @@
 package io.arewealive.spring;
 
 import io.arewealive.Awa;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
@@ -20,12 +23,15 @@ import org.springframework.core.env.ConfigurableEnvironment;
 final class TaskLifecycle
         implements SmartLifecycle, SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
 
+    private static final Duration READY_WARNING = Duration.ofSeconds(10);
+
     private final Awa awa;
     private final ConfigurableListableBeanFactory beans;
     private final ConfigurableEnvironment environment;
     private final Runnable onStart;
     private boolean ready;
     private boolean running;
+    private CountDownLatch waitEnded = new CountDownLatch(0);
     private volatile Optional<ActiveTasks> active = Optional.empty();
 
     TaskLifecycle(
@@ -62,6 +68,7 @@ final class TaskLifecycle
     @Override
     public synchronized void onApplicationEvent(ApplicationReadyEvent event) {
         ready = true;
+        waitEnded.countDown();
         activateIfReady();
     }
 
@@ -70,13 +77,30 @@ final class TaskLifecycle
         running = true;
         onStart.run();
         activateIfReady();
+        if (!ready) {
+            var ended = new CountDownLatch(1);
+            waitEnded = ended;
+            var thread = new Thread(() -> warnUnless(ended), "awa-ready-wait");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    private void warnUnless(CountDownLatch ended) {
+        try {
+            if (!ended.await(READY_WARNING.toSeconds(), TimeUnit.SECONDS)) {
+                TaskWarnings.notReady(beans, READY_WARNING);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void activateIfReady() {
         if (ready && running && active.isEmpty()) {
-            var tasks = new ActiveTasks(awa.failover(), this::resolve, environment);
+            var tasks = new ActiveTasks(awa.failover(), beans, this::resolve, environment);
             active = Optional.of(tasks);
-            tasks.register(beans);
+            tasks.register();
         }
     }
 
@@ -98,6 +122,7 @@ final class TaskLifecycle
     private synchronized CompletableFuture<?> deactivate() {
         Optional<ActiveTasks> tasks = active;
         running = false;
+        waitEnded.countDown();
         active = Optional.empty();
         return tasks.isPresent() ? tasks.get().stop() : CompletableFuture.completedFuture(true);
     }

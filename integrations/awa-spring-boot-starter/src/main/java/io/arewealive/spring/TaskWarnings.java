@@ -3,11 +3,14 @@ package io.arewealive.spring;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
@@ -26,6 +29,19 @@ final class TaskWarnings {
             LOG.warn(task.description()
                     + " is @Async: the call returns at once, so its work can overlap on several instances,"
                     + " and failures go unnoticed; remove @Async");
+        }
+    }
+
+    static void notReady(ConfigurableListableBeanFactory beans, Duration waited) {
+        List<TaskMethod<?>> tasks = new ArrayList<>(TaskMethod.findAll(beans, ClusterScheduled.class));
+        tasks.addAll(TaskMethod.findAll(beans, WhileLeader.class));
+        tasks.addAll(TaskMethod.findAll(beans, LeaderOnly.class));
+        if (!tasks.isEmpty()) {
+            LOG.warn(
+                    tasks.get(0).description() + (tasks.size() == 1 ? "" : " and " + (tasks.size() - 1) + " more")
+                            + " cannot run on this instance yet: there is no ApplicationReadyEvent "
+                            + waited.toSeconds()
+                            + " s after the start; if an ApplicationRunner or CommandLineRunner blocks, move its work to another thread");
         }
     }
 

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.TimeZone;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Async;
@@ -61,5 +65,32 @@ class StartWarningsIT {
             assertTrue(output.getAll().contains(text), text);
         }
         assertFalse(output.getAll().contains("harmless"), output::getAll);
+    }
+
+    static class BlockingRunner implements ApplicationRunner {
+        static final Semaphore END = new Semaphore(0);
+
+        @Override
+        public void run(ApplicationArguments arguments) throws InterruptedException {
+            END.acquire();
+        }
+
+        @ClusterScheduled(name = "waiting", fixedRate = "1s")
+        void waiting() {}
+    }
+
+    @Test
+    void warnsWhileARunnerKeepsJobsWaiting(CapturedOutput output) {
+        try (var applications = new Applications()) {
+            var started = CompletableFuture.runAsync(() ->
+                    applications.start(List.of(BlockingRunner.class), "awa.first=true", "logging.level.root=warn"));
+            try {
+                Applications.awaiting()
+                        .until(() -> output.getAll().contains("waiting() cannot run on this instance yet"));
+            } finally {
+                BlockingRunner.END.release();
+                started.join();
+            }
+        }
     }
 }

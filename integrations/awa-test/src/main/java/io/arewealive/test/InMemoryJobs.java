@@ -12,6 +12,7 @@ import io.arewealive.failover.JobTask;
 import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Schedule;
 import io.arewealive.internal.DueTimes;
+import io.arewealive.internal.JobCalls;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
@@ -38,7 +39,8 @@ final class InMemoryJobs implements Jobs {
 
     Registration register(String name, Schedule schedule, JobOptions options, JobTask task) {
         DueTimes times = DueTimes.of(schedule, options);
-        return jobs.computeIfAbsent(name, this::newJob).register(times, schedule.catchesUp(), options, task);
+        return jobs.computeIfAbsent(name, this::newJob)
+                .register(times, schedule.catchesUp(), options, JobCalls.of(name, options, task));
     }
 
     private InMemoryJob newJob(String name) {

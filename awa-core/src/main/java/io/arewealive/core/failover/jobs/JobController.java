@@ -16,6 +16,7 @@ import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobTask;
 import io.arewealive.failover.Schedule;
 import io.arewealive.internal.DueTimes;
+import io.arewealive.internal.JobCalls;
 import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
 import java.time.Instant;
@@ -85,7 +86,7 @@ public final class JobController {
                     name,
                     times.text());
         }
-        var task = new JobThreads.Task(work, options);
+        var task = new JobThreads.Task(JobCalls.of(name, options, work), options);
         runs.put(name, task);
         rulesThread.execute(() -> rules.enter(name, times, schedule.catchesUp(), options, clusterTime.get()));
         return () -> unregister(name, task, options);
