@@ -5,6 +5,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Backoff;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.failover.LeaderTask;
+import io.arewealive.show.FailureText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -17,6 +18,7 @@ import java.util.function.BooleanSupplier;
 final class LeaderTaskRun implements StoppableListener {
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+    private static final int MAX_FAILURE_LENGTH = 120;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration INITIAL_RETRY_DELAY = Duration.ofSeconds(1);
     private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
@@ -25,7 +27,7 @@ final class LeaderTaskRun implements StoppableListener {
     private final LeaderTask task;
     private final Threads threads;
     private final BooleanSupplier isWithdrawn;
-    private final BiConsumer<Throwable, Duration> resign;
+    private final BiConsumer<String, Duration> resign;
     private volatile Optional<Thread> running = Optional.empty();
     private boolean isLeader;
     private volatile Duration retryDelay = INITIAL_RETRY_DELAY;
@@ -36,7 +38,7 @@ final class LeaderTaskRun implements StoppableListener {
             LeaderTask task,
             Threads threads,
             BooleanSupplier isWithdrawn,
-            BiConsumer<Throwable, Duration> resign) {
+            BiConsumer<String, Duration> resign) {
         this.isWithdrawn = isWithdrawn;
         this.name = name;
         this.task = task;
@@ -100,10 +102,22 @@ final class LeaderTaskRun implements StoppableListener {
                 threads.failed("the task of " + name, "is restarted, here or on another node", e);
                 Duration now = retryDelay;
                 retryDelay = Backoff.next(now, MAX_RETRY_DELAY);
-                resign.accept(e, now);
+                resign.accept(describe(e), now);
             } else if (!(e instanceof InterruptedException)) {
                 LOG.info("node={} the task of {} has stopped with {}", threads.node(), name, e.toString());
             }
+        }
+    }
+
+    /** Returns a short text that is never empty, and that a record stores unchanged. */
+    private static String describe(Throwable failure) {
+        try {
+            String text = FailureText.of(failure, MAX_FAILURE_LENGTH)
+                    .replaceAll("[\\p{Cc}\\p{Cs}]", " ")
+                    .strip();
+            return text.isEmpty() ? failure.getClass().getName() : text;
+        } catch (RuntimeException e) {
+            return failure.getClass().getName();
         }
     }
 

@@ -34,7 +34,6 @@ import io.arewealive.failover.ScheduledTask;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.part.Registration;
-import io.arewealive.show.FailureText;
 import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,8 +64,6 @@ public final class LeadershipController implements Failover, AutoCloseable {
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
     private static final Duration UNLIMITED = Duration.ofDays(365);
-
-    private static final int MAX_FAILURE_LENGTH = 120;
 
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(1_500);
 
@@ -452,9 +449,8 @@ public final class LeadershipController implements Failover, AutoCloseable {
         submit(() -> leaderships.resign(name, pause, now()));
     }
 
-    void taskFailed(String name, Throwable failure, Duration pause) {
-        String text = FailureText.of(failure, MAX_FAILURE_LENGTH);
-        submit(() -> leaderships.taskFailed(name, text, pause, now()));
+    void taskFailed(String name, String failure, Duration pause) {
+        submit(() -> leaderships.taskFailed(name, failure, pause, now()));
     }
 
     void setStopTimeout(Participation part, Duration time) {
