@@ -46,8 +46,11 @@ public final class Protocol {
     /** From this version on, the database can be a member of the quorum. */
     public static final int DATABASE_QUORUM = 12;
 
+    /** From this version on, the lease of a leadership can change its duration. */
+    public static final int LEASE_CHANGES = 13;
+
     /** The version of this software. */
-    public static final int VERSION = 12;
+    public static final int VERSION = 13;
 
     private Protocol() {}
 }

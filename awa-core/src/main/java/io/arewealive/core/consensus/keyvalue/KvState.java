@@ -356,6 +356,18 @@ public final class KvState implements KvView {
         totals = totals.withLeases(leases.size(), lastLease);
     }
 
+    /** Renews the lease of a key with another duration, and writes the key again, if it has this revision. */
+    public CommandResult changeLease(String key, long revision, long millis, WriteContext context) {
+        KvEntry entry = keys.get(key);
+        Lease lease = entry == null ? null : leases.get(entry.lease());
+        if (entry == null || lease == null || entry.revision() != revision) {
+            return CommandResult.not(Code.NO_MATCH, 0, key + " has no lease at revision " + revision);
+        }
+        lease.millis = millis;
+        return execute(
+                List.of(new KvWrite.Set(key, entry.value(), lease.number), new KvWrite.Renew(lease.number)), context);
+    }
+
     /** Expires a lease that was not renewed in time, unless it has been renewed meanwhile. */
     public CommandResult expire(long number, long renewals, WriteContext context) {
         Lease lease = leases.get(number);

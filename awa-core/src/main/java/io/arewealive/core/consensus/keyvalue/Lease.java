@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 final class Lease {
 
     final long number;
-    final long millis;
+    volatile long millis;
     final String owner;
     final ConcurrentSkipListSet<String> keys = new ConcurrentSkipListSet<>();
     private long renewals;

@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.nodetable.TableEditCodec;
 import io.arewealive.core.consensus.state.ClusterState.CommandContext;
 import io.arewealive.event.EventType;
+import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -105,6 +106,7 @@ public interface Command {
             case 48 -> new SetProtocol(id(in), in.i32());
             case 49 -> new WriteAndPublish(KvCodec.read(in.u8(), in), in.list(MAX_EVENTS, ClusterEventDraft::read));
             case 50 -> new RaiseTokens(in.i64());
+            case 51 -> new ChangeLease(in.text(KvKeys.MAX_BYTES), in.i64(), in.i64());
             case 80 -> new ExpireLease(in.i64(), in.i64());
             default -> throw new WireException("unknown command number " + number);
         };
@@ -465,6 +467,24 @@ public interface Command {
         @Override
         public CommandResult apply(CommandContext context) {
             return context.keyValueState().expire(lease, renewals, context.writeContext());
+        }
+    }
+
+    /** Renews the lease of a key with another duration, if the key has this revision. The key gets a new one, so that no earlier attempt follows. */
+    record ChangeLease(String key, long revision, long millis) implements Command, OfNoNode {
+        @Override
+        public void write(WireWriter out) {
+            out.u8(51).text(key).i64(revision).i64(millis);
+        }
+
+        @Override
+        public CommandResult apply(CommandContext context) {
+            return context.keyValueState().changeLease(key, revision, millis, context.writeContext());
+        }
+
+        @Override
+        public int protocol() {
+            return Protocol.LEASE_CHANGES;
         }
     }
 }

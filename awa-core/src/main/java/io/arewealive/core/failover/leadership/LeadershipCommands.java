@@ -28,6 +28,11 @@ public final class LeadershipCommands {
                     renew.leases().stream().<KvWrite>map(KvWrite.Renew::new).toList());
         } else if (write instanceof Decision.Release release) {
             return release(release);
+        } else if (write instanceof Decision.ChangeLease change) {
+            return new Command.ChangeLease(
+                    LeadershipRecords.HOLDERS.key(change.name()),
+                    change.revision(),
+                    change.lease().toMillis());
         } else if (write instanceof Decision.Update update) {
             return new Command.Write(update(update.name(), update.held()));
         } else if (write instanceof Decision.Enter enter) {

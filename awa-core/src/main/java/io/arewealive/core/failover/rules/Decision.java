@@ -39,6 +39,10 @@ public sealed interface Decision {
      */
     record Release(long number, Duration timeout, String name, long lease, Optional<HeldLease> last) implements Write {}
 
+    /** Gives the lease the duration for a new timing, if the record of the holder still has this revision. */
+    record ChangeLease(long number, Duration timeout, String name, long revision, LeaseTiming timing, Duration lease)
+            implements Write {}
+
     /** Replaces the record of the holder, if it still has the revision in {@code held}. */
     record Update(long number, Duration timeout, String name, HeldLease held) implements Write {}
 

@@ -32,6 +32,7 @@ final class HeldLeadership {
     private static final long FOREIGN_RENEWAL_NANOS = Duration.ofHours(1).toNanos();
 
     final String name;
+    final GrantedTiming granted;
     int priority;
     boolean preempt;
     boolean isCandidate = true;
@@ -88,15 +89,20 @@ final class HeldLeadership {
     long stoppingSinceNanos;
     long keptUntilNanos;
 
-    HeldLeadership(String name, int priority, boolean preempt) {
+    HeldLeadership(String name, int priority, boolean preempt, LeaseTiming timing) {
+        this.granted = new GrantedTiming(timing);
         this.name = name;
         this.priority = priority;
         this.preempt = preempt;
     }
 
     /** Returns for how long a granted or renewed lease is certain, counted from when the request was sent. */
-    long tenureNanos(LeaseTiming timing) {
-        return isFrozen ? UNLIMITED_NANOS : timing.tenure().toNanos();
+    long tenureNanos() {
+        return isFrozen ? UNLIMITED_NANOS : granted.timing().tenure().toNanos();
+    }
+
+    long renewalNanos() {
+        return granted.timing().renewal().toNanos();
     }
 
     /** Returns the duration of the lease in the store. */
@@ -164,8 +170,8 @@ final class HeldLeadership {
     }
 
     /** Returns when the next action is due, even if nothing changes. */
-    long deadlineNanos(LeaseTiming timing, long nowNanos) {
-        long renewal = lastAttemptNanos + timing.renewal().toNanos();
+    long deadlineNanos(long nowNanos) {
+        long renewal = lastAttemptNanos + renewalNanos();
         return switch (stage) {
             case WAITING, CLAIMING -> NEVER;
             case HOLDING -> Math.min(untilNanos, renewal);

@@ -88,7 +88,7 @@ public final class LeadershipRules {
         this.timing = timing;
     }
 
-    /** Changes the duration of leases from now on. */
+    /** Changes the duration of leases. Those that this node holds follow without a handover. */
     public void setTiming(LeaseTiming now) {
         timing = now;
     }
@@ -96,7 +96,7 @@ public final class LeadershipRules {
     /** Makes this node a candidate, or changes its options. */
     public void enter(String name, int priority, boolean preempt) {
         HeldLeadership leadership =
-                leaderships.computeIfAbsent(name, unused -> new HeldLeadership(name, priority, preempt));
+                leaderships.computeIfAbsent(name, unused -> new HeldLeadership(name, priority, preempt, timing));
         leadership.priority = priority;
         leadership.preempt = preempt;
         leadership.isResigning |= !leadership.isCandidate
@@ -177,7 +177,7 @@ public final class LeadershipRules {
         find(name, leadership -> leadership.stage == Stage.STOPPING && leadership.lease == token)
                 .ifPresent(leadership -> {
                     leadership.stage = Stage.RELEASING;
-                    leadership.lastAttemptNanos = nowNanos - timing.renewal().toNanos();
+                    leadership.lastAttemptNanos = nowNanos - leadership.renewalNanos();
                 });
     }
 
@@ -215,6 +215,9 @@ public final class LeadershipRules {
                     .ifPresent(leadership -> claimed(leadership, done, outcome));
         } else if (done.write() instanceof Decision.Renew renew) {
             renewed(renew, done.nanos(), outcome);
+        } else if (done.write() instanceof Decision.ChangeLease change && outcome.isDone()) {
+            find(change.name(), unused -> true)
+                    .ifPresent(leadership -> leadership.granted.changeConfirmed(change.number(), change.timing()));
         } else if (done.write() instanceof Decision.Enter enter) {
             enter.candidacies().keySet().forEach(this::candidacyWritten);
         } else if (done.write() instanceof Decision.Withdraw withdraw) {
@@ -229,10 +232,7 @@ public final class LeadershipRules {
     private void claimed(HeldLeadership leadership, LeadershipWrites.Pending claim, Outcome outcome) {
         if (outcome instanceof Outcome.Done done) {
             leadership.hold(
-                    ((Decision.Claim) claim.write()).holder(),
-                    done.lease(),
-                    claim.nanos(),
-                    leadership.tenureNanos(timing));
+                    ((Decision.Claim) claim.write()).holder(), done.lease(), claim.nanos(), leadership.tenureNanos());
         } else {
             leadership.reset(); // if it was written after all, the record shows it
         }
@@ -243,7 +243,7 @@ public final class LeadershipRules {
         for (HeldLeadership leadership : leaderships.values()) {
             if (leadership.stage == Stage.HOLDING && leases.contains(leadership.lease)) {
                 if (outcome.isDone()) {
-                    leadership.renewed(sentNanos, leadership.tenureNanos(timing));
+                    leadership.renewed(sentNanos, leadership.tenureNanos());
                 } else if (outcome.isRefused(Refusal.LEASE_GONE)) {
                     refusedRenewal(leadership, renew.leases().size() == 1);
                 }
@@ -305,7 +305,7 @@ public final class LeadershipRules {
             renew(withSoonDue(due));
         }
         candidacies.flush(nowNanos);
-        leaderships.values().forEach(leadership -> wakeAt(leadership.deadlineNanos(timing, nowNanos)));
+        leaderships.values().forEach(leadership -> wakeAt(leadership.deadlineNanos(nowNanos)));
         List<Decision> now = List.copyOf(decisions);
         decisions.clear();
         return now;
@@ -412,7 +412,8 @@ public final class LeadershipRules {
             }
             return;
         }
-        leadership.hold(holder, held.lease(), nowNanos, leadership.tenureNanos(timing));
+        leadership.granted.found();
+        leadership.hold(holder, held.lease(), nowNanos, leadership.tenureNanos());
         leadership.isConfirmed = false; // only a renewal sent from now on confirms it, within that time
         if (holder.start() < incarnation
                 || !leadership.isCandidate
@@ -421,7 +422,7 @@ public final class LeadershipRules {
             leadership.stage = Stage.RELEASING;
             leadership.why = holder.start() < incarnation ? "its process has ended" : RESIGNED;
         }
-        leadership.lastAttemptNanos = nowNanos - timing.renewal().toNanos();
+        leadership.lastAttemptNanos = nowNanos - leadership.renewalNanos();
         wakeAt(nowNanos);
     }
 
@@ -443,6 +444,7 @@ public final class LeadershipRules {
                 Optional.empty());
         leadership.stage = Stage.CLAIMING;
         leadership.claimedNanos = nowNanos;
+        leadership.granted.claimed(timing, nowNanos);
         leadership.grantedStopNanos = leadership.stopNanos;
         leadership.isFrozen = leadership.frozen;
         leadership.number = writes.nextNumber();
@@ -479,9 +481,35 @@ public final class LeadershipRules {
                             : "a node with a higher priority is available");
         } else {
             lead(leadership);
-            if (nowNanos - leadership.lastAttemptNanos >= timing.renewal().toNanos()) {
+            followTiming(leadership, snapshot);
+            if (nowNanos - leadership.lastAttemptNanos >= leadership.renewalNanos()) {
                 due.add(leadership);
             }
+        }
+    }
+
+    private void followTiming(HeldLeadership leadership, ClusterSnapshot snapshot) {
+        if (leadership.isFrozen) {
+            return;
+        }
+        long formerRenewalNanos = leadership.renewalNanos();
+        leadership.granted.follow(timing, leadership.untilNanos);
+        // The next renewal stays due at its former time: a longer interval would outlast the current tenure.
+        leadership.lastAttemptNanos -= Math.max(0, leadership.renewalNanos() - formerRenewalNanos);
+        if (!leadership.granted.isChangeDue(timing, nowNanos) || !snapshot.quorum() || writes.areMany()) {
+            return;
+        }
+        Optional<HeldLease> held = snapshot.leadershipState(leadership.name).held();
+        if (leadership.isHeldBy(held)) {
+            long number = writes.nextNumber();
+            leadership.granted.changeSent(number, nowNanos);
+            write(new Decision.ChangeLease(
+                    number,
+                    LeadershipWrites.TIMEOUT,
+                    leadership.name,
+                    held.orElseThrow().revision(),
+                    timing,
+                    timing.lease().plusNanos(leadership.grantedStopNanos)));
         }
     }
 
@@ -523,8 +551,7 @@ public final class LeadershipRules {
     }
 
     private void keep(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
-        if (!leadership.isKept(nowNanos)
-                || nowNanos - leadership.lastAttemptNanos < timing.renewal().toNanos()) {
+        if (!leadership.isKept(nowNanos) || nowNanos - leadership.lastAttemptNanos < leadership.renewalNanos()) {
             return;
         }
         due.add(leadership);
@@ -551,7 +578,7 @@ public final class LeadershipRules {
             decisions.add(new Decision.Stop(leadership.name, leadership.lease, why));
         } else {
             leadership.stage = Stage.RELEASING;
-            leadership.lastAttemptNanos = nowNanos - timing.renewal().toNanos();
+            leadership.lastAttemptNanos = nowNanos - leadership.renewalNanos();
             wakeAt(nowNanos);
         }
     }
@@ -562,7 +589,7 @@ public final class LeadershipRules {
             leadership.reset();
             leadership.why = "";
             wakeAt(nowNanos);
-        } else if (nowNanos - leadership.lastAttemptNanos >= timing.renewal().toNanos()) {
+        } else if (nowNanos - leadership.lastAttemptNanos >= leadership.renewalNanos()) {
             leadership.lastAttemptNanos = nowNanos;
             Optional<HeldLease> last = held.filter(each ->
                             leadership.isHeldBy(held) && each.holder().end().isEmpty() && !leadership.isReasonReported)
@@ -580,10 +607,10 @@ public final class LeadershipRules {
             return due;
         }
         Set<HeldLeadership> all = new LinkedHashSet<>(due);
-        long halfNanos = timing.renewal().toNanos() / 2;
+
         leaderships.values().stream()
                 .filter(each -> (each.stage == Stage.HOLDING || each.isKept(nowNanos))
-                        && nowNanos - each.lastAttemptNanos >= halfNanos)
+                        && nowNanos - each.lastAttemptNanos >= each.renewalNanos() / 2)
                 .forEach(all::add);
         return List.copyOf(all);
     }

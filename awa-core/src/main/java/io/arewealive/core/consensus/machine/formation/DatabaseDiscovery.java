@@ -51,7 +51,7 @@ public final class DatabaseDiscovery implements MachinePart {
     private final SelfFencing selfFencing;
     private final LogTakeover takeover;
     private final CopiedInstances copies;
-    private Duration timeout;
+    private final DiscoveryTimeout timeout;
     private Optional<Request> pending = Optional.empty();
     private Optional<ClusterEntry> claimed = Optional.empty();
     private Optional<RecoveredState> claimedLog = Optional.empty();
@@ -84,7 +84,7 @@ public final class DatabaseDiscovery implements MachinePart {
         this.selfFencing = new SelfFencing(context);
         this.takeover = new LogTakeover(context, view, replication, enter);
         this.copies = new CopiedInstances(context, view);
-        this.timeout = setup.timeout().apply(Map.of());
+        this.timeout = new DiscoveryTimeout(setup.timeout().apply(Map.of()));
         this.nextNanos = context.nanos();
         this.earliestNanos = nextNanos;
         context.discovery()
@@ -95,7 +95,15 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     public void applySettings(Map<String, String> clusterSettings) {
-        timeout = setup.timeout().apply(clusterSettings);
+        Duration before = timeout();
+        timeout.set(setup.timeout().apply(clusterSettings), context.nanos());
+        if (!timeout().equals(before)) {
+            context.discovery().readSoon(); // instances without the settings learn the timeout from the table
+        }
+    }
+
+    private Duration timeout() {
+        return timeout.at(context.nanos());
     }
 
     /** Returns whether a message is ignored: while this node writes the first state of a new epoch, or if its sender uses another database. */
@@ -178,7 +186,7 @@ public final class DatabaseDiscovery implements MachinePart {
 
     private List<RowChange> nextChanges() {
         entries.updateMembership();
-        InstanceEntry own = entries.own(timeout);
+        InstanceEntry own = entries.own(timeout());
         boolean usesDatabase = view.hasLog() || (context.raft().membership().usesDatabase() && !takeover.isAhead());
         if (usesDatabase) {
             awaitElection();
@@ -201,7 +209,7 @@ public final class DatabaseDiscovery implements MachinePart {
         }
         claimed = Optional.of(entries.nextCluster());
         claimedLog = takeover.logForEpoch();
-        return entries.claim(claimed.get(), timeout);
+        return entries.claim(claimed.get(), timeout());
     }
 
     /** A voter that has just returned, or a disk that works again, probably makes a new epoch unnecessary. */
@@ -233,7 +241,7 @@ public final class DatabaseDiscovery implements MachinePart {
     private void listed(Request request, DiscoveryAnswer.Listed listed) {
         long now = context.nanos();
         try {
-            view.read(listed.rows(), timeout, now);
+            view.read(listed.rows(), timeout(), now);
         } catch (IllegalArgumentException e) {
             failed(String.valueOf(e.getMessage()));
             return;
@@ -242,7 +250,7 @@ public final class DatabaseDiscovery implements MachinePart {
         copies.tableRead(request.sentNanos());
         if (request.writes() && listed.applied()) {
             renewed(request);
-            nextNanos = now + (context.isSynced() ? timeout.toNanos() / RENEWALS_PER_TIMEOUT : POLL_NANOS);
+            nextNanos = now + (context.isSynced() ? timeout().toNanos() / RENEWALS_PER_TIMEOUT : POLL_NANOS);
         } else {
             nextNanos = now + (request.writes() ? random.nextLong(CONFLICT_JITTER_NANOS) : 0);
         }
@@ -345,7 +353,7 @@ public final class DatabaseDiscovery implements MachinePart {
         return setup.recover()
                         && context.member().inCluster()
                         && !context.raft().membership().isOpen()
-                        && selfFencing.isRequired(timeout)
+                        && selfFencing.isRequired(timeout())
                 ? fenced(
                         ProblemCode.SELF_FENCED,
                         Severity.CRITICAL,
