@@ -68,7 +68,8 @@ final class Controllers {
             Requests requests,
             Supplier<ClusterStatus> status,
             Optional<Path> data,
-            StartupWait startup) {}
+            StartupWait startup,
+            LeaseTimes leases) {}
 
     Controllers(
             Threads threads, AwaConfig config, CloseSequence closing, ControllerContext context, Resources resources) {
@@ -78,7 +79,7 @@ final class Controllers {
         this.context = context;
         this.exec = resources.exec();
         this.leaderships =
-                closing.add(new LeadershipController(threads, context, new LeaseTimes(config), resources.startup()));
+                closing.add(new LeadershipController(threads, context, resources.leases(), resources.startup()));
         config.setting("awa.jobs.max-running").map(Integer::valueOf).ifPresent(leaderships.jobs()::limitRuns);
         this.unservedPackages = new UnservedPackages(context);
         CheckSettings allowed = CheckSettings.of(config);

@@ -8,28 +8,53 @@ import io.arewealive.core.settings.ClusterSettings;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Provides the lease timing according to the cluster-wide settings, and recalculates it when these change. Called from one thread. */
+/**
+ * Provides the lease timing according to the cluster-wide settings. Thread-safe.
+ *
+ * <p>In a cluster with only defaults, earlier versions used each node's own lease. So that an upgrade does not shorten it, that continues until
+ * {@link SettingsAdoption} has compared the nodes.
+ */
 final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
 
+    static final String KEY = "awa.lease";
+
     private final AwaConfig own;
+    private final LeaseTiming ownTiming;
+    private final boolean isOwnTheDefault;
     private Map<String, String> settings = Map.of();
     private LeaseTiming timing;
+    private boolean hasSeenSettings;
 
     LeaseTimes(AwaConfig own) {
         this.own = own;
-        this.timing = of(own);
+        this.ownTiming = of(own);
+        this.timing = own.clusterSeed().isEmpty() ? ownTiming : of(ClusterSettings.apply(own, settings));
+        this.isOwnTheDefault = ownTiming.equals(timing);
     }
 
     @Override
-    public LeaseTiming apply(NodeSnapshot snapshot) {
+    public synchronized LeaseTiming apply(NodeSnapshot snapshot) {
         if (!snapshot.settings().equals(settings)) {
             settings = snapshot.settings();
             timing = of(ClusterSettings.apply(own, settings));
         }
-        return timing;
+        return usesOwnLease(snapshot) ? ownTiming : timing;
     }
 
-    private static LeaseTiming of(AwaConfig config) {
-        return new LeaseTiming(Units.duration(config.setting("awa.lease").orElseThrow()));
+    /** Returns whether a node with this configuration would use a lease of its own if it started now. */
+    synchronized boolean isUndecided(NodeSnapshot snapshot) {
+        hasSeenSettings |= !snapshot.settings().isEmpty();
+        return !isOwnTheDefault
+                && snapshot.settings().isEmpty()
+                && snapshot.keys().view().find(ReleaseValues.AGREED.key("")).isEmpty();
+    }
+
+    /** Returns whether this node does. It does not if an operator has restored the defaults. */
+    synchronized boolean usesOwnLease(NodeSnapshot snapshot) {
+        return isUndecided(snapshot) && !hasSeenSettings;
+    }
+
+    static LeaseTiming of(AwaConfig config) {
+        return new LeaseTiming(Units.duration(config.setting(KEY).orElseThrow()));
     }
 }

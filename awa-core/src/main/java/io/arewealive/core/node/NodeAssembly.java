@@ -306,14 +306,29 @@ final class NodeAssembly {
             }
         });
         var resources = new Controllers.Resources(
-                exec, events, requests.asRequests(), statusAssembler::status, data.path(), calls.startup());
+                exec,
+                events,
+                requests.asRequests(),
+                statusAssembler::status,
+                data.path(),
+                calls.startup(),
+                new LeaseTimes(config));
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
         statusAssembler.setLocalProblems(controllers::problems);
         statusAssembler.setSources(
                 controllers.leaderships()::drivers, controllers.leaderships().jobs()::conflicts);
+        var settings = new EffectiveSettings(config.withPort(channel.port()), snapshots);
+        var adoption = closeSequence.add(new SettingsAdoption(
+                threads,
+                config,
+                resources.leases(),
+                snapshots,
+                resources.requests(),
+                new CoreSettings(settings, commands.by(LeadershipController.author(name)))));
         var idleLog = new IdleLog(statusAssembler::status);
         onSnapshot = () -> {
             controllers.snapshotChanged();
+            controllers.isolated("the comparison of settings", adoption::snapshotChanged);
             boolean canWork =
                     snapshots.latest().joined() && snapshots.latest().status().quorum();
             controllers.isolated(
@@ -340,7 +355,7 @@ final class NodeAssembly {
                         () -> disk(writer.status()),
                         nanos),
                 events,
-                new EffectiveSettings(config.withPort(channel.port()), snapshots),
+                settings,
                 exec,
                 controllers.checks(),
                 controllers.leaderships().jobs(),

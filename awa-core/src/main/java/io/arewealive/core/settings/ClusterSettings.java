@@ -79,6 +79,13 @@ public final class ClusterSettings {
         return overruled;
     }
 
+    /** Returns the cluster-wide settings that a node's configuration states, in a form in which equal values have the same text. */
+    public static Map<String, String> explicit(AwaConfig own) {
+        Map<String, String> values = new TreeMap<>(own.clusterSeed());
+        values.replaceAll((key, text) -> Catalogue.find(key).orElseThrow().canonical(text));
+        return values;
+    }
+
     private static boolean same(KeySpec<?> spec, String one, String other) {
         try {
             return spec.canonical(one).equals(spec.canonical(other));

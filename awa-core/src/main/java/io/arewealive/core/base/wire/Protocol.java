@@ -46,7 +46,7 @@ public final class Protocol {
     /** From this version on, the database can be a member of the quorum. */
     public static final int DATABASE_QUORUM = 12;
 
-    /** From this version on, the lease of a leadership can change its duration. */
+    /** From this version on, the lease of a leadership can change its duration, and nodes report the settings of their release. */
     public static final int LEASE_CHANGES = 13;
 
     /** The version of this software. */
