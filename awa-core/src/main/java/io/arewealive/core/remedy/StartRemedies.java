@@ -13,11 +13,14 @@ public final class StartRemedies {
     public static Remedy chooseStartMode() {
         String options =
                 "set awa.first=true (--first) on the first node of a new cluster, or awa.join=HOST:PORT (--join) to join one";
+        String caveat = " suits a single instance only, because each instance with it forms a cluster of its own";
         return start(
                 options,
                 "set awa.first=true on the first node of a new cluster, or run " + JOIN,
-                "call database(dataSource) on all instances, or first() on one (awa.first=true) and join(address) on the others (awa.join)",
-                "define a DataSource on all instances, or set awa.first=true on one and awa.join on the others");
+                "call database(dataSource) or bootstrap(addresses) on all instances, or join(address) for an existing"
+                        + " cluster (awa.join); first() (awa.first=true)" + caveat,
+                "define a DataSource on all instances, or list them in awa.join with awa.bootstrap=seeds;"
+                        + " awa.first=true" + caveat);
     }
 
     /** For the only node of a cluster, which listens on loopback. */

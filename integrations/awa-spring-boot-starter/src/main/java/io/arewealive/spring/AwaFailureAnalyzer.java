@@ -28,8 +28,8 @@ final class AwaFailureAnalyzer implements FailureAnalyzer {
     private static String action(StartException.Reason reason) {
         return switch (reason) {
             case NO_START_GIVEN ->
-                "Define one DataSource that all instances share, or list the instances in awa.join."
-                        + " For a single instance, set awa.first=true.";
+                "Define one DataSource that all instances share, or mark it as @Primary if there are several."
+                        + " Without a database, list all instances in awa.join and set awa.bootstrap=seeds.";
             case PORT_IN_USE -> "Set awa.node.port to a free port.";
             case IN_USE -> "Give each instance on this host its own awa.node.name and data directory.";
             case DATA_NOT_WRITABLE -> "Set awa.data to a directory that the application may write.";

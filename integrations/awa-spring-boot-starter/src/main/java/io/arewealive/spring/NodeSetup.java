@@ -7,6 +7,7 @@ import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.spi.ApplicationStart;
 import io.arewealive.status.RemedyStyle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -29,6 +31,7 @@ final class NodeSetup {
     private static final String STORE = "awa.store";
     private static final String TIE_BREAKER = "awa.tie-breaker";
     private static final String FORMER_TIE_BREAKER = "awa.witness";
+    private static final String STARTER_DEFAULT = "default of the Spring Boot starter";
 
     private final ConfigurableEnvironment environment;
     private final ObjectProvider<DataSource> dataSources;
@@ -53,6 +56,11 @@ final class NodeSetup {
             builder.resource(ApplicationStart.class, application);
         }
         customizers.forEach(customizer -> customizer.customize(builder));
+        Optional<String> ambiguity =
+                launch == Launch.APPLICATION && hasNoStartMode() ? ambiguousDataSources() : Optional.empty();
+        if (ambiguity.isPresent()) {
+            return startDespite(ambiguity.get(), builder, customizers.isEmpty() && !settings.containsKey("awa.config"));
+        }
         try {
             return builder.start();
         } catch (StartException e) {
@@ -64,12 +72,49 @@ final class NodeSetup {
         }
     }
 
+    /**
+     * Starts a node for which no {@code DataSource} could be selected, and names that as the cause of what follows from it.
+     *
+     * @param knowsAllSettings false if a customizer or a file may have configured how the node finds its cluster
+     */
+    private static Awa startDespite(String ambiguity, AwaBuilder builder, boolean knowsAllSettings) {
+        try {
+            Awa awa = builder.start();
+            if (knowsAllSettings) {
+                LOG.warn("AWA continues in the cluster of its data directory without a database: " + ambiguity);
+            }
+            return awa;
+        } catch (StartException e) {
+            throw e.reason() == StartException.Reason.NO_START_GIVEN ? new StartException(e.reason(), ambiguity) : e;
+        } catch (ConfigException e) {
+            if (!knowsAllSettings) {
+                throw e;
+            }
+            List<ConfigProblem> problems = new ArrayList<>(e.problems());
+            problems.add(0, new ConfigProblem(DISCOVERY, STARTER_DEFAULT, ambiguity));
+            throw new ConfigException(problems);
+        }
+    }
+
+    /** Returns the problem and its remedy if the application has several {@code DataSource} beans and prefers none. */
+    private Optional<String> ambiguousDataSources() {
+        try {
+            var unused = dataSources.getIfAvailable();
+            return Optional.empty();
+        } catch (NoUniqueBeanDefinitionException e) {
+            return Optional.of("the application has several DataSource beans " + e.getBeanNamesFound()
+                    + ", so AWA cannot tell through which one the instances find each other; mark the one that all"
+                    + " instances share as @Primary, or pass it to builder.database(dataSource) in an"
+                    + " AwaBuilderCustomizer bean");
+        }
+    }
+
     private AwaBuilder builder(Launch launch) {
         AwaBuilder builder = Awa.builder().resource(RemedyStyle.class, RemedyStyle.SPRING_PROPERTIES);
         clusterName().ifPresent(name -> builder.set("awa.cluster", name, APPLICATION_NAME));
         // The default of the core would create tables as soon as it has a DataSource and finds the application's
         // EclipseLink.
-        builder.set(STORE, "none", "default of the Spring Boot starter");
+        builder.set(STORE, "none", STARTER_DEFAULT);
         if (launch != Launch.APPLICATION) {
             leaveNoTraces(builder);
         }
@@ -99,10 +144,14 @@ final class NodeSetup {
         builder.set("awa.jmx.enabled", "false", origin);
     }
 
-    private void chooseCluster(AwaBuilder builder, Launch launch) {
+    private boolean hasNoStartMode() {
         boolean isFirst = settings.containsKey("awa.first")
                 && Stream.of("false", "no", "off", "0").noneMatch(word -> is("awa.first", word));
-        boolean isOpen = !isFirst && Stream.of(DISCOVERY, "awa.join").noneMatch(settings::containsKey);
+        return !isFirst && Stream.of(DISCOVERY, "awa.join").noneMatch(settings::containsKey);
+    }
+
+    private void chooseCluster(AwaBuilder builder, Launch launch) {
+        boolean isOpen = hasNoStartMode();
         if (is(DISCOVERY, "database")
                 || (isOpen && launch != Launch.TEST_CONTEXT && dataSources.getIfUnique() != null)) {
             builder.database(dataSourceFor(DISCOVERY));

@@ -1,0 +1,95 @@
+package io.arewealive.spring;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.Awa;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+
+@ExtendWith(OutputCaptureExtension.class)
+class StartAdviceIT {
+
+    private static final String WARNINGS = "logging.level.root=warn";
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    @AutoClose
+    private final Applications applications = new Applications();
+
+    static class TwoDatabases {
+        @Bean
+        DataSource ordersPool() {
+            return new AutoConfigurationIT.Database().dataSource();
+        }
+
+        @Bean
+        DataSource reportsPool() {
+            return new AutoConfigurationIT.Database().dataSource();
+        }
+    }
+
+    static class Selection {
+        @Bean
+        AwaBuilderCustomizer selectOrders(@Qualifier("ordersPool") DataSource pool) {
+            return builder -> builder.database(pool);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"awa.cluster=orders", "awa.discovery.keys=database"})
+    void advisesSelectingOneOfTwoDataSources(String property) {
+        String text = explainFailure(List.of(TwoDatabases.class), property);
+
+        for (String expected : List.of("ordersPool", "reportsPool", "@Primary", "AwaBuilderCustomizer")) {
+            assertTrue(text.contains(expected), text);
+        }
+        assertFalse(text.contains("awa.first"), text);
+    }
+
+    @Test
+    void customizerSelectsOneOfTwoDataSources(CapturedOutput output) {
+        applications.start(List.of(TwoDatabases.class, Selection.class), WARNINGS);
+
+        assertFalse(output.getAll().contains("several DataSource beans"), output::getAll);
+    }
+
+    @Test
+    void warnsOfTwoDataSourcesIfDataDirectoryAllowsStart(@TempDir Path data, CapturedOutput output) throws Exception {
+        try (var earlier = new Applications()) {
+            var context = earlier.start(List.of(), "awa.first=true", "awa.data=" + data);
+            assertTrue(context.getBean(Awa.class).awaitJoined(TIMEOUT));
+        }
+        try (var later = new Applications()) {
+            later.start(List.of(TwoDatabases.class), WARNINGS, "awa.data=" + data);
+        }
+
+        assertTrue(output.getAll().contains("several DataSource beans"), output::getAll);
+    }
+
+    @Test
+    void advisesSettingsThatAllReplicasCanShareWithoutDataSource() {
+        String text = explainFailure(List.of(), "awa.cluster=orders");
+
+        assertTrue(text.contains("awa.bootstrap=seeds") && text.contains("a cluster of its own"), text);
+    }
+
+    private String explainFailure(List<Class<?>> beans, String property) {
+        var failure = assertThrows(RuntimeException.class, () -> applications.start(beans, property));
+        FailureAnalysis analysis = new AwaFailureAnalyzer().analyze(failure);
+        return analysis.getDescription() + analysis.getAction();
+    }
+}
