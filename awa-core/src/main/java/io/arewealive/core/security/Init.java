@@ -29,7 +29,8 @@ public final class Init {
         this.request = request;
         this.directory = request.directory();
         this.cluster = new ClusterPart(directory);
-        this.maker = KeyMaker.ofThisJava();
+        this.maker = KeyMaker.ofThisJava()
+                .withAlternative("run this command on a host that has one, and copy the files here with --from");
     }
 
     /**

@@ -32,13 +32,24 @@ final class KeyMaker {
     private static final String FILE = "new.p12";
 
     private final Path javaHome;
+    private final String remedy;
 
     KeyMaker(Path javaHome) {
+        this(javaHome, "use a JDK or JRE that includes it");
+    }
+
+    private KeyMaker(Path javaHome, String remedy) {
         this.javaHome = javaHome;
+        this.remedy = remedy;
     }
 
     static KeyMaker ofThisJava() {
         return new KeyMaker(Path.of(System.getProperty("java.home", "")));
+    }
+
+    /** Returns a maker that also advises this if keytool is missing. Only the caller knows how else it can get its keys. */
+    KeyMaker withAlternative(String alternative) {
+        return new KeyMaker(javaHome, remedy + ", or " + alternative);
     }
 
     /** Creates a file with one new key for the cluster, which can sign the certificates of its servers. */
@@ -111,10 +122,7 @@ final class KeyMaker {
         Path tool = javaHome.resolve("bin").resolve(toolName(System.getProperty("os.name", "")));
         if (!Files.isExecutable(tool)) {
             throw new InitException(
-                    Reason.INCOMPLETE,
-                    "this Java installation has no " + tool
-                            + ", which creates the keys; run this command with a JDK or JRE that has it and"
-                            + " copy the files here with --from");
+                    Reason.INCOMPLETE, "this Java installation has no " + tool + ", which creates the keys; " + remedy);
         }
         Process process = process(tool, file, password, what);
         try {

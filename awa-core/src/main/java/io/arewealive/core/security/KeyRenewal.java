@@ -71,8 +71,8 @@ public final class KeyRenewal {
      * @throws InitException if a node does not take part; all nodes still trust each other then
      */
     public String renew(String cluster, BooleanSupplier isExclusive) throws InterruptedException {
-        var rotation =
-                new KeyRotation(KeyMaker.ofThisJava(), keys.clusterFiles().file(""), cluster);
+        KeyMaker maker = KeyMaker.ofThisJava().withAlternative("renew the keys through a node that has one");
+        var rotation = new KeyRotation(maker, keys.clusterFiles().file(""), cluster);
         send(new byte[0], "nothing was changed");
         KeyFile file = keys.copy();
         rotation.requireKnownForm(file);

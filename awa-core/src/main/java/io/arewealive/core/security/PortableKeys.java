@@ -12,6 +12,10 @@ import java.util.Base64;
  * @param keystore a PKCS12 file in Base64
  */
 public record PortableKeys(String password, String keystore) {
+    private static final String ALTERNATIVE = "create the keys on a host that has one (java -jar awa-core.jar --dir"
+            + " keys), copy that directory to all instances, and set awa.security.keystore to it instead of"
+            + " awa.discovery.keys=database";
+
     /**
      * Creates new keys.
      *
@@ -19,13 +23,13 @@ public record PortableKeys(String password, String keystore) {
      * @throws InitException if this Java installation has no keytool, or the directory cannot be written
      */
     public static PortableKeys create(Path directory, String cluster) {
+        return create(KeyMaker.ofThisJava(), directory, cluster);
+    }
+
+    static PortableKeys create(KeyMaker maker, Path directory, String cluster) {
         String password = NewCluster.password(new SecureRandom());
-        return new PortableKeys(
-                password,
-                Base64.getEncoder()
-                        .encodeToString(KeyMaker.ofThisJava()
-                                .make(directory, cluster, password)
-                                .bytes()));
+        KeyFile keys = maker.withAlternative(ALTERNATIVE).make(directory, cluster, password);
+        return new PortableKeys(password, Base64.getEncoder().encodeToString(keys.bytes()));
     }
 
     /** Writes the keystore to a file that only this user can read. */

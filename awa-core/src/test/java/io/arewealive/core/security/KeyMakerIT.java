@@ -24,4 +24,13 @@ class KeyMakerIT {
 
         assertTrue(failure.getMessage().contains("at least 6 characters"), failure::getMessage);
     }
+
+    @Test
+    void advisesNoOptionOfACommandIfToolIsMissing(@TempDir Path directory) {
+        var maker = new KeyMaker(directory);
+
+        var failure = assertThrows(InitException.class, () -> maker.make(directory, "orders", "a-password"));
+
+        assertTrue(failure.getMessage().endsWith("use a JDK or JRE that includes it"), failure::getMessage);
+    }
 }
