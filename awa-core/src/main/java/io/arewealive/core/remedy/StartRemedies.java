@@ -27,12 +27,13 @@ public final class StartRemedies {
     public static Remedy addLocalNodes(String address) {
         String otherHosts = "; for other hosts it needs the cluster's keys (%s) and an address in awa.bind";
         String start = "start two more nodes on this host with: ";
+        String keys = "awa.security.keystore, or awa.discovery.keys=database if it uses a database";
         return start(
                 start + "awa server --join " + address + " --name node-2 --data node-2, and the same with node-3"
                         + otherHosts.formatted("awa init"),
                 "set awa.bind and awa.node.host to an address that other hosts reach; then run on two of them " + JOIN,
-                start + "join(\"" + address + "\")" + otherHosts.formatted("awa.security.keystore"),
-                start + "awa.join=" + address + otherHosts.formatted("awa.security.keystore"));
+                start + "join(\"" + address + "\")" + otherHosts.formatted(keys),
+                start + "awa.join=" + address + otherHosts.formatted(keys));
     }
 
     /** For the only node of a cluster, which other hosts can reach. */
@@ -99,9 +100,10 @@ public final class StartRemedies {
                 start + settings);
     }
 
-    /** What follows the advice to copy the cluster's keys; applications have no command for it. */
+    /** What follows the advice to copy the cluster's keys; applications have no command for it, but may keep them in their database. */
     public static Remedy copyKeysNote() {
-        return start(" (awa init --from)", " (awa init --from)", "", "");
+        String database = " (or set awa.discovery.keys=database instead, if the other instances have that setting)";
+        return start(" (awa init --from)", " (awa init --from)", database, database);
     }
 
     /** What follows the option -Xmx; applications set it as they set other options of their JVM. */

@@ -2,8 +2,12 @@ package io.arewealive.core.settings;
 
 import java.util.List;
 
-/** Validates the settings of the HTTP port: other hosts get access only with TLS and a password. */
-record HttpRules(SettingValues values) {
+/**
+ * Validates the settings of the HTTP port: other hosts get access only with TLS and a password.
+ *
+ * @param otherKeySource what follows the advice to set a keystore
+ */
+record HttpRules(SettingValues values, String otherKeySource) {
 
     /** @param hasKeys whether the node has the keys of the cluster, from a file or from the database */
     void check(boolean hasKeys, boolean standalone) {
@@ -31,7 +35,7 @@ record HttpRules(SettingValues values) {
             return;
         }
         if (!hasKeys) {
-            refuse(bind, "TLS; set " + Keys.KEYSTORE.name() + " to the cluster's keys");
+            refuse(bind, "TLS; set " + Keys.KEYSTORE.name() + " to the cluster's keys" + otherKeySource);
         }
         if (!new JmxRules(values).hasUsers()) {
             refuse(bind, "a user; set " + ExtensionKeys.JMX_PASSWORD.name() + "=${file:PATH}");

@@ -31,7 +31,7 @@ final class SettingRules {
             Place place,
             LivenessSettings liveness) {
         if (!start.discovery().keysInDatabase()) {
-            requireKeysBeyondLoopback(network, security);
+            requireKeysBeyondLoopback(network, security, start);
         }
         start.discovery().check(start, security, surroundings.hasDataSource(), this::error);
         checkHost(identity, network);
@@ -49,22 +49,30 @@ final class SettingRules {
         ServiceSettings.check(values);
         WorkerSettings.check(values);
         new JmxRules(values).check(security, surroundings.standalone());
-        new HttpRules(values)
+        new HttpRules(values, otherKeySource(start))
                 .check(
                         security.keystore().isPresent() || start.discovery().keysInDatabase(),
                         surroundings.standalone());
     }
 
-    private void requireKeysBeyondLoopback(Network network, Security security) {
+    private void requireKeysBeyondLoopback(Network network, Security security, Start start) {
         if (!network.isLoopback() && security.keystore().isEmpty() && !security.insecure()) {
             error(
                     Keys.BIND,
                     "\"" + network.bind() + "\" is reachable from other machines, and " + Keys.KEYSTORE.name()
-                            + " is not set; set it to the cluster's keys, or " + Keys.INSECURE.name()
+                            + " is not set; set it to the cluster's keys" + otherKeySource(start) + ", or "
+                            + Keys.INSECURE.name()
                             + "=true if every host in this network may join the cluster and read its data, or "
                             + Keys.BIND.name()
                             + "=127.0.0.1 if all nodes are on this machine");
         }
+    }
+
+    /** Returns what follows the advice to set a keystore; empty if the node has no database that could hold the keys. */
+    private static String otherKeySource(Start start) {
+        return start.discovery().database()
+                ? ", or awa.discovery.keys=database if anyone who can read the database may join the cluster"
+                : "";
     }
 
     private void checkHost(Identity identity, Network network) {
@@ -96,8 +104,8 @@ final class SettingRules {
                                 Keys.JOIN.name(),
                                 values.origin(Keys.JOIN),
                                 peer + " is on another machine, but this node listens on " + network.bind()
-                                        + " only; set " + Keys.KEYSTORE.name() + " to the cluster's keys, and "
-                                        + Keys.BIND.name()
+                                        + " only; set " + Keys.KEYSTORE.name() + " to the cluster's keys"
+                                        + otherKeySource(start) + ", and " + Keys.BIND.name()
                                         + " to an address of this machine"));
     }
 

@@ -61,6 +61,15 @@ class RemediesTest {
     }
 
     @Test
+    void onlyApplicationsAreAdvisedToKeepKeysInTheDatabase() {
+        for (Remedy remedy : List.of(StartRemedies.copyKeysNote(), StartRemedies.addLocalNodes("127.0.0.1:7800"))) {
+            assertTrue(remedy.javaCall().contains("awa.discovery.keys=database"), remedy::toString);
+            assertTrue(remedy.springProperties().contains("awa.discovery.keys=database"), remedy::toString);
+            assertFalse(remedy.command().contains("awa.discovery.keys"), remedy::toString);
+        }
+    }
+
+    @Test
     void marksWritesWhileThereIsNoQuorum() {
         var wording = new Wording(RemedyStyle.COMMANDS, false);
 

@@ -3,6 +3,7 @@ package io.arewealive.core.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.mockito.Mockito.mock;
 
 import io.arewealive.config.ConfigProblem;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -72,6 +74,18 @@ class SettingRulesTest {
     @ValueSource(strings = {".1.3.6.1.4.1.99999.1", "1.3.6.1.4.1.99999.1", "1.3.6.1.3.77", "1.3.6.10.1", "2.16.840.5"})
     void acceptsRootOidWithLeadingDot(String oid) {
         assertEquals(List.of(), fixture.option("awa.snmp.root-oid", oid).problems());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"awa.bind", "awa.http.bind"})
+    void advisesKeysInDatabaseOnlyToNodeThatUsesOne(String bind) {
+        fixture.embedded().option(bind, "0.0.0.0").option("awa.http.port", "7880");
+        String without = fixture.problems().toString();
+        fixture.resource(DataSource.class, mock(DataSource.class)).option("awa.discovery", "database");
+        String with = fixture.problems().toString();
+
+        assertTrue(without.contains("awa.security.keystore") && !without.contains("awa.discovery.keys"), without);
+        assertTrue(with.contains("awa.security.keystore") && with.contains("awa.discovery.keys=database"), with);
     }
 
     /** A user who can write the file could authorize own commands as an operator. */
