@@ -16,11 +16,15 @@ public final class InitMain {
     /** Creates the files, prints a report, and exits with the exit code of {@code awa init}. */
     public static void main(String[] arguments) {
         try {
-            run(arguments).forEach(System.out::println);
+            List<String> report = run(arguments);
+            report.forEach(System.out::println);
             if (System.out.checkError()) {
+                // A second run cannot reproduce the report: --renew would advance the keys, and --name is refused.
+                report.forEach(System.err::println);
                 throw new InitException(
                         Reason.REFUSED,
-                        "not all of the output could be written, but the files were created; run it again");
+                        "stdout could not be written completely, so the output is shown above; the command itself"
+                                + " has succeeded, do not repeat it because of this error");
             }
         } catch (InitException e) {
             System.err.println("awa init: " + e.getMessage());

@@ -212,6 +212,21 @@ class InitIT {
     }
 
     @Test
+    void renewalThatCannotWriteItsOutputReportsItsStageOnStderr() throws IOException, InterruptedException {
+        init("lost", "--name", "db-1", "--host", "127.0.0.1");
+        var process = new ProcessBuilder(jar("--dir", "lost", "--renew"))
+                .directory(home.toFile())
+                .redirectOutput(Path.of("/dev/full").toFile()) // fails like a closed pipe, without a race
+                .start();
+        String errors = new String(process.getErrorStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
+
+        assertTrue(process.waitFor(60, TimeUnit.SECONDS));
+        assertEquals(1, process.exitValue(), errors);
+        assertEquals(2, keys("lost").keys().size());
+        assertTrue(errors.contains("stage 1 of 3") && errors.contains("do not repeat it"), errors);
+    }
+
+    @Test
     void embeddedNodeReadsTheKeysOfDirectory() throws IOException {
         init("keys", "--cluster", "orders", "--name", "web-1", "--host", "127.0.0.1");
         AwaBuilder builder = Awa.builder()
