@@ -12,6 +12,7 @@ import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ExtensionRules;
 import io.arewealive.core.settings.Extensions;
+import io.arewealive.core.settings.MissingModules;
 import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.face.FaceContext;
 import io.arewealive.face.ServerTls;
@@ -41,6 +42,7 @@ final class ManagementInterfaces implements AutoCloseable {
     private final Map<NodeExtension, AutoCloseable> opened = new LinkedHashMap<>();
     private final StatusAssembler statusAssembler;
     private final Threads threads;
+    private List<ConfigProblem> missingModules = List.of();
 
     ManagementInterfaces(StatusAssembler statusAssembler, Threads threads) {
         this.statusAssembler = statusAssembler;
@@ -126,6 +128,7 @@ final class ManagementInterfaces implements AutoCloseable {
     /** Reopens the interfaces whose settings have changed. One whose new settings are invalid continues with its previous ones. */
     synchronized void reconfigure(SharedSettings shared, Map<String, String> cluster) {
         AwaConfig config = shared.apply(cluster);
+        logMissingModules(config);
         List<String> problems = new ArrayList<>();
         shared.problems(cluster).forEach(problem -> problems.add(problem.toString()));
         contexts.replaceAll((extension, context) -> {
@@ -148,6 +151,15 @@ final class ManagementInterfaces implements AutoCloseable {
                                 "complete or correct them with "
                                         + statusAssembler.wording().name(Remedies.changeSettings())))
                         .toList());
+    }
+
+    /** This is no problem in the status, because a cluster may enable SNMP for its servers only. */
+    private void logMissingModules(AwaConfig config) {
+        List<ConfigProblem> missing = MissingModules.enabledByCluster(config);
+        if (!missing.equals(missingModules)) {
+            missing.forEach(warning -> LOG.warn("node={} configuration: {}", threads.node(), warning));
+            missingModules = missing;
+        }
     }
 
     private static Map<String, Optional<String>> settingsOf(NodeExtension extension, AwaConfig config) {

@@ -38,8 +38,7 @@ public record ExtensionRules(AwaConfig config) implements Extensions.Settings {
             effective().stream()
                     .filter(setting -> setting.key().equals(ExtensionKeys.HTTP_PORT.name())
                             && setting(setting.key()).isPresent())
-                    .forEach(setting -> problems.error(
-                            setting.key(), setting.origin(), "needs the dependency io.arewealive:awa-http"));
+                    .forEach(setting -> problems.error(setting.key(), setting.origin(), MissingModules.remedy("http")));
         }
     }
 }

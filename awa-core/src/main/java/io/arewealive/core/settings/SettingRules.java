@@ -48,6 +48,7 @@ final class SettingRules {
         DriverSettings.check(values);
         ServiceSettings.check(values);
         WorkerSettings.check(values);
+        MissingModules.check(values);
         new JmxRules(values).check(security, surroundings.standalone());
         new HttpRules(values, otherKeySource(start))
                 .check(

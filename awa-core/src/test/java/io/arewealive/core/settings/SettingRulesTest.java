@@ -57,7 +57,7 @@ class SettingRulesTest {
         awa.join             | a:b       | "a:b" must be HOST:PORT with a port between 1 and 65535
         awa.snmp.root-oid    | 1.x       | "1.x" must be an object identifier such as 1.3.6.1.4.1.8072.9999
         awa.snmp.root-oid    | ..1.3     | "..1.3" must be an object identifier such as 1.3.6.1.4.1.8072.9999
-        awa.http.port        | 7880      | needs the dependency io.arewealive:awa-http
+        awa.http.port        | 7880      | needs the dependency io.arewealive:awa-http; add it, and in a shaded JAR merge the files in META-INF/services
         awa.http.path        | /awa/     | "/awa/" must be a path such as /awa
         awa.exec.mode        | on        | "on" must be one of none, named, signed, shell
         awa.workers.x.timeout | 10s      | this worker requires awa.workers.x.command

@@ -51,6 +51,22 @@ class UnusedSettingsTest {
         assertEquals(expected("awa.hooks.x.", unused), warnings(fixture));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "snmp.enabled=true, snmp.enabled",
+        "jmx.enabled=yes, jmx.enabled",
+        "http.enabled=true, http.enabled",
+        "backup.directory=backups, backup.directory",
+        "snmp.enabled=false;snmp.port=1161,",
+        "http.enabled=true;http.path=/awa,"
+    })
+    void settingThatEnablesAMissingModuleIsAWarning(String settings, @Nullable String unused) {
+        var fixture = new ConfigFixture(directory).embedded();
+        set(fixture, "awa.", settings);
+
+        assertEquals(expected("awa.", unused), warnings(fixture));
+    }
+
     private static void set(ConfigFixture fixture, String prefix, String settings) {
         for (String setting : settings.split(";", -1)) {
             int equals = setting.indexOf('=');

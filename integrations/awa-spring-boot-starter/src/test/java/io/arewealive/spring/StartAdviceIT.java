@@ -1,10 +1,13 @@
 package io.arewealive.spring;
 
+import static io.arewealive.spring.Applications.awaiting;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.command.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -85,6 +88,19 @@ class StartAdviceIT {
         String text = explainFailure(List.of(), "awa.cluster=orders");
 
         assertTrue(text.contains("awa.bootstrap=seeds") && text.contains("a cluster of its own"), text);
+    }
+
+    @Test
+    void warnsIfClusterEnablesMissingModule(CapturedOutput output) throws Exception {
+        var context = applications.start(List.of(), WARNINGS, "awa.first=true", "awa.http.enabled=true");
+        Awa awa = context.getBean(Awa.class);
+        assertTrue(awa.awaitJoined(TIMEOUT));
+
+        var outcome = awa.settings().set(awa.settings().newCommandId(), "awa.snmp.enabled", "true", TIMEOUT);
+
+        assertInstanceOf(Outcome.Done.class, outcome);
+        awaiting().until(output::getAll, log -> log.contains("io.arewealive:awa-snmp"));
+        assertFalse(output.getAll().contains("io.arewealive:awa-http"), output::getAll);
     }
 
     private String explainFailure(List<Class<?>> beans, String property) {

@@ -1,0 +1,58 @@
+package io.arewealive.core.settings;
+
+import io.arewealive.config.ConfigProblem;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the settings that enable an optional module which this node does not have. */
+public final class MissingModules {
+
+    private static final String BACKUP_DIRECTORY = "awa.backup.directory";
+
+    private MissingModules() {}
+
+    /** Returns a warning for each such setting that was set for the whole cluster. */
+    public static List<ConfigProblem> enabledByCluster(AwaConfig config) {
+        return find(config.texts()).stream()
+                .filter(warning -> warning.origin().equals(Origins.CLUSTER))
+                .toList();
+    }
+
+    static void check(SettingValues values) {
+        for (ConfigProblem warning : find(new SettingTexts(values.texts()))) {
+            values.problems().warn(warning.key(), warning.origin(), warning.message());
+        }
+    }
+
+    /** Returns how to add a module. All of them register in a file of the same name, of which a shaded JAR keeps only one by default. */
+    static String remedy(String name) {
+        return "needs the dependency io.arewealive:awa-" + name
+                + "; add it, and in a shaded JAR merge the files in META-INF/services";
+    }
+
+    private static List<ConfigProblem> find(SettingTexts texts) {
+        // The Spring Boot starter serves awa.http.path without the extension.
+        boolean hasPath = texts.find(ExtensionKeys.HTTP_PATH.name()).isPresent();
+        List<String> names = hasPath ? List.of("jmx", "snmp") : List.of("http", "jmx", "snmp");
+        List<ConfigProblem> warnings = new ArrayList<>();
+        for (String name : names) {
+            String key = "awa." + name + ".enabled";
+            String origin = texts.origin(key);
+            boolean isEnabled = texts.find(key).orElse("").equals("true");
+            if (isEnabled && !origin.equals(Origins.DEFAULT) && isMissing(name)) {
+                warnings.add(new ConfigProblem(key, origin, "has no effect, because it " + remedy(name)));
+            }
+        }
+        if (texts.find(BACKUP_DIRECTORY).isPresent() && isMissing("backup")) {
+            warnings.add(new ConfigProblem(
+                    BACKUP_DIRECTORY,
+                    texts.origin(BACKUP_DIRECTORY),
+                    "has no effect, because an embedded node writes no scheduled backups; set it on a server instead"));
+        }
+        return warnings;
+    }
+
+    private static boolean isMissing(String name) {
+        return Extensions.load().stream().noneMatch(found -> found.name().equals(name));
+    }
+}
