@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.origin.OriginLookup;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -36,14 +37,42 @@ final class AwaProperties {
 
     /** Returns the settings by key. Unknown properties are included, so that the node reports them; empty values are not. */
     Map<String, Value> read() {
+        Map<String, Value> settings = readUnresolved();
+        settings.replaceAll((key, value) -> new Value(environment.resolvePlaceholders(value.text()), value.origin()));
+        settings.values().removeIf(value -> value.text().isEmpty());
+        return settings;
+    }
+
+    /** Returns the environment variables that are nearly a setting and have no effect, each with the one that was probably meant. */
+    Map<String, String> misspelledVariables() {
+        Map<String, String> corrections = new TreeMap<>();
+        for (PropertySource<?> source : environment.getPropertySources()) {
+            if (source instanceof EnumerablePropertySource<?> enumerable) {
+                for (String property : enumerable.getPropertyNames()) {
+                    if (isVariable(source, property) && find(source, property).isEmpty()) {
+                        VariableSpelling.correct(property, Stream.concat(names.keys(), Stream.of(IfEnabled.PROPERTY)))
+                                .ifPresent(meant -> corrections.put(property, meant));
+                    }
+                }
+            }
+        }
+        corrections.keySet().removeIf(this::isUsedInPlaceholder);
+        return corrections;
+    }
+
+    private boolean isUsedInPlaceholder(String variable) {
+        return readUnresolved().values().stream()
+                .map(Value::text)
+                .anyMatch(text -> text.contains("${" + variable + "}") || text.contains("${" + variable + ":"));
+    }
+
+    private Map<String, Value> readUnresolved() {
         Map<String, Value> settings = new TreeMap<>();
         for (PropertySource<?> source : environment.getPropertySources()) {
             if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
                 read(source).forEach(settings::putIfAbsent);
             }
         }
-        settings.replaceAll((key, value) -> new Value(environment.resolvePlaceholders(value.text()), value.origin()));
-        settings.values().removeIf(value -> value.text().isEmpty());
         return settings;
     }
 
@@ -75,9 +104,11 @@ final class AwaProperties {
         if (property.startsWith("awa.")) {
             return names.find(property).or(() -> Optional.of(new SettingNames.Match(property, Optional.empty())));
         }
-        return property.startsWith(VARIABLE_PREFIX) && !isServiceLink(source, property)
-                ? names.find(property.toLowerCase(Locale.ROOT))
-                : Optional.empty();
+        return isVariable(source, property) ? names.find(property.toLowerCase(Locale.ROOT)) : Optional.empty();
+    }
+
+    private static boolean isVariable(PropertySource<?> source, String property) {
+        return property.startsWith(VARIABLE_PREFIX) && !isServiceLink(source, property);
     }
 
     /** For a service named {@code awa-node}, Kubernetes sets {@code AWA_NODE_PORT=tcp://…}, {@code AWA_NODE_SERVICE_HOST} and others. */

@@ -40,8 +40,15 @@ final class NodeSetup {
     NodeSetup(ConfigurableEnvironment environment, ObjectProvider<DataSource> dataSources) {
         this.environment = environment;
         this.dataSources = dataSources;
-        this.settings = new AwaProperties(environment).read();
+        var properties = new AwaProperties(environment);
+        this.settings = properties.read();
         settings.remove(IfEnabled.PROPERTY);
+        properties.misspelledVariables().forEach(NodeSetup::warnOfMisspelling);
+    }
+
+    private static void warnOfMisspelling(String variable, String meant) {
+        LOG.warn("the environment variable " + variable + " is not a setting, so AWA ignores it; if you mean " + meant
+                + ", rename it");
     }
 
     Awa start(Launch launch, List<AwaBuilderCustomizer> customizers, ApplicationStart application) {

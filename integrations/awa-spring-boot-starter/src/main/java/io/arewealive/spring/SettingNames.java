@@ -17,7 +17,7 @@ import org.springframework.core.io.ClassPathResource;
  */
 final class SettingNames {
 
-    private static final String PLACEHOLDER = "NAME";
+    static final String PLACEHOLDER = "NAME";
 
     /** Single settings come before families, and {@code NAME.action-timeout} before {@code NAME.timeout}. */
     private final List<Template> templates = readNames()
@@ -54,9 +54,14 @@ final class SettingNames {
                 .findFirst();
     }
 
+    /** Returns all settings; those of a family contain {@link #PLACEHOLDER}. */
+    Stream<String> keys() {
+        return templates.stream().map(Template::name);
+    }
+
     /** Returns the settings that do not belong to a family. */
     Stream<String> singleKeys() {
-        return templates.stream().map(Template::name).filter(name -> !name.contains(PLACEHOLDER));
+        return keys().filter(name -> !name.contains(PLACEHOLDER));
     }
 
     private static Stream<String> readNames() {

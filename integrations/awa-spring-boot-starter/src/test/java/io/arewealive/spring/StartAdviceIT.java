@@ -3,6 +3,7 @@ package io.arewealive.spring;
 import static io.arewealive.spring.Applications.awaiting;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import io.arewealive.command.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -101,6 +103,40 @@ class StartAdviceIT {
         assertInstanceOf(Outcome.Done.class, outcome);
         awaiting().until(output::getAll, log -> log.contains("io.arewealive:awa-snmp"));
         assertFalse(output.getAll().contains("io.arewealive:awa-http"), output::getAll);
+    }
+
+    /** The starter treats these names alike in every property source, so arguments can stand in for the environment. */
+    @Test
+    void warnsOnlyOfVariablesThatAreNearlyASetting(CapturedOutput output) {
+        applications.start(
+                List.of(),
+                WARNINGS,
+                "AWA_DISCOVERY_KEY=hush-hush",
+                "AWA_ENABLE=hush-hush",
+                "AWA_JION=hush-hush",
+                "AWA_SNMP_USER_NIGHT_SHIFT_AUTH_PASSWORD=hush-hush",
+                "AWA_FIRST=true",
+                "AWA_ENABLED=true",
+                "AWA_HOME=awa",
+                "AWA_PACKAGE=site",
+                "AWA_STAGE=test",
+                "AWA_CLUSTERS=orders",
+                "awa.cluster=${AWA_CLUSTERS}",
+                "AWA_PORT=tcp://127.0.0.9:7800",
+                "AWA_PORT_7800_TCP_PORT=7800",
+                "AWA_SERVICE_HOST=127.0.0.9",
+                "AWA_SERVICE_PORT=7800",
+                "AWA_SERVICE_PORT_STATUS=7880",
+                "AWA_NODES_PORT=tcp://127.0.0.9:7800");
+
+        assertLinesMatch(
+                Stream.of(
+                        ".* AWA_DISCOVERY_KEY .* AWA_DISCOVERY_KEYS, .*",
+                        ".* AWA_ENABLE .* AWA_ENABLED, .*",
+                        ".* AWA_JION .* AWA_JOIN, .*",
+                        ".* AWA_SNMP_USERS_NIGHT_SHIFT_AUTH_PASSWORD, .*"),
+                output.getAll().lines().filter(line -> line.contains("is not a setting")));
+        assertFalse(output.getAll().contains("hush-hush"), output::getAll);
     }
 
     private String explainFailure(List<Class<?>> beans, String property) {
