@@ -140,7 +140,8 @@ public interface Awa extends Cluster, AutoCloseable {
      * Leaves the cluster and ends all threads within 5 s. Idempotent.
      *
      * <p>Packages that run on this node are handed over first, which takes as long as they need to stop here and start elsewhere. No run of a job
-     * begins any more. One in progress has 3 of the 5 s to finish, or {@link JobOptions#withStopTimeout its own time}.
+     * begins any more. One in progress has 3 of the 5 s to finish, or {@link JobOptions#withStopTimeout its own time}. It also waits for
+     * the tasks of a leadership that has a {@linkplain Leadership#setStopTimeout stop timeout}.
      */
     @Override
     void close();

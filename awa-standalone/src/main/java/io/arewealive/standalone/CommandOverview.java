@@ -27,6 +27,7 @@ final class CommandOverview {
               package              Operate addresses, disks and programs that fail over
               schedule             Show, run and pause jobs
               leadership           Show leaderships and their leaders
+              lock                 List locks, and release one
               master               Show the master of the cluster
               driver               Run a hook when this node gains or loses a leadership
               kv                   Read and write the key-value store

@@ -44,7 +44,7 @@ class ReferencePagesTest {
             Map.entry("Cluster", "cluster profile liveness lease voters notify kv changes events snapshot"),
             Map.entry("Security", "security"),
             Map.entry("Backups", "backup"),
-            Map.entry("Leaderships, hooks and packages", "master guard hooks packages"),
+            Map.entry("Leaderships, hooks and packages", "master guard jobs hooks packages"),
             Map.entry("Services and machines", "heartbeat services machines workers"),
             Map.entry("Checks and programs", "checks exec"),
             Map.entry("HTTP", "http"),
