@@ -77,7 +77,7 @@ public final class Remedies {
     }
 
     public static Remedy revokeOwnLease(long lease) {
-        return write("awa kv lease revoke --force " + lease, "keyValue().write(new KvWrite.Revoke(" + lease + "L))");
+        return write("awa kv lease revoke --force " + lease, "keyValue().write(…) with a KvWrite.Revoke of " + lease);
     }
 
     public static Remedy showLeadership(String name) {
