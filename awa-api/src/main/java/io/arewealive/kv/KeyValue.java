@@ -65,7 +65,7 @@ public interface KeyValue extends Repeatable {
 
     /** Sets a key unconditionally. */
     default Outcome set(String key, KvValue value) {
-        return write(new KvWrite.Set(key, value, 0));
+        return write(newCommandId(), new KvWrite.Set(key, value, 0), DEFAULT_TIMEOUT);
     }
 
     /** Sets a key unconditionally to the UTF-8 encoding of a text. */
@@ -75,32 +75,27 @@ public interface KeyValue extends Repeatable {
 
     /** Sets a key if comparing its current value with the operand yields true. */
     default Outcome setIf(String key, Operator operator, KvValue operand, KvValue value) {
-        return write(new KvWrite.SetIf(key, operator, operand, value, 0));
+        return write(newCommandId(), new KvWrite.SetIf(key, operator, operand, value, 0), DEFAULT_TIMEOUT);
     }
 
     /** Sets a key if it currently has exactly the expected value, or is missing if {@code expected} is empty. */
     default Outcome compareAndSet(String key, Optional<KvValue> expected, KvValue value) {
-        return write(new KvWrite.CompareAndSet(key, expected, value, 0));
+        return write(newCommandId(), new KvWrite.CompareAndSet(key, expected, value, 0), DEFAULT_TIMEOUT);
     }
 
     /** Sets a key if it was last written at this revision, or is missing if the revision is 0. */
     default Outcome compareAndSet(String key, long revision, KvValue value) {
-        return write(new KvWrite.SetAtRevision(key, revision, value, 0));
+        return write(newCommandId(), new KvWrite.SetAtRevision(key, revision, value, 0), DEFAULT_TIMEOUT);
     }
 
     /** Removes a key. */
     default Outcome unset(String key) {
-        return write(new KvWrite.Unset(key));
+        return write(newCommandId(), new KvWrite.Unset(key), DEFAULT_TIMEOUT);
     }
 
     /** Grants a lease. {@link Outcome.Done#lease()} returns its number, which is also a fencing token. */
     default Outcome grant(Duration timeToLive) {
-        return write(new KvWrite.Grant(timeToLive));
-    }
-
-    /** Executes a write with a new id and the {@link #DEFAULT_TIMEOUT}. */
-    default Outcome write(KvWrite write) {
-        return write(newCommandId(), write, DEFAULT_TIMEOUT);
+        return write(newCommandId(), new KvWrite.Grant(timeToLive), DEFAULT_TIMEOUT);
     }
 
     /**

@@ -45,7 +45,16 @@ record CommandSubmitter(PendingCalls calls, Wording wording, String author) {
      */
     Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
+        boolean isEarlyId = calls.startup().takeEarlyId(id);
         Duration left = calls.startup().await(timeout);
+        Outcome outcome = send(id, command, left);
+        if (isEarlyId && outcome instanceof Outcome.Unknown unknown && unknown.forgotten()) {
+            return send(newCommandId(), command, left); // no attempt with the former id is ever applied
+        }
+        return outcome;
+    }
+
+    private Outcome send(CommandId id, Command command, Duration left) {
         return inOwnWording(calls.ask(
                 Outcome.class,
                 left,

@@ -7,7 +7,6 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.leadership.ReservedKeys;
-import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.core.runtime.publish.KeyWatches;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
@@ -105,14 +104,6 @@ final class CoreKeyValue implements KeyValue {
                         left,
                         token -> question.apply(token, left),
                         noReply -> new Reading.NoLeader<>("nothing was read, because " + noReply.message()));
-    }
-
-    /** An id from before the node has joined would look like that of a forgotten command. */
-    @Override
-    public Outcome write(KvWrite write) {
-        StartupWait startup = commands.calls().startup();
-        Duration left = startup.await(DEFAULT_TIMEOUT);
-        return write(startup.isStarting() ? CommandId.madeAt(0) : newCommandId(), write, left);
     }
 
     @Override

@@ -48,8 +48,7 @@ record RecordChanges(
     Outcome apply(CommandId commandId, Duration timeout, Predicate<RecordSnapshot> isCurrent, Request request) {
         CommandSubmitter.requireTimeout(timeout);
         StartupWait startup = commands.calls().startup();
-        // An id from before the node has joined would look like that of a forgotten command.
-        boolean isIdUsable = !startup.isStarting() || commandId.logIndex().orElse(1) != 0;
+
         Duration left = startup.await(timeout);
         while (startup.isStarting() || !isCurrent.test(records.snapshot())) {
             left = left.minus(POLL_INTERVAL);
@@ -64,7 +63,7 @@ record RecordChanges(
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        return write(isIdUsable ? commandId : commands.newCommandId(), left, request);
+        return write(commandId, left, request);
     }
 
     private Outcome write(CommandId commandId, Duration timeout, Request request) {

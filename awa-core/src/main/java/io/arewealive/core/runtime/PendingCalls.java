@@ -131,7 +131,12 @@ public final class PendingCalls {
 
     /** Returns an id for a new command; see {@code Repeatable}. */
     public CommandId newCommandId() {
-        return CommandId.madeAt(position.index());
+        long index = position.index();
+        CommandId id = CommandId.madeAt(index);
+        if (index == 0) {
+            startup.addEarlyId(id);
+        }
+        return id;
     }
 
     /** Updates the commit index of the log. Called only by the loop. */

@@ -1,7 +1,11 @@
 package io.arewealive.core.runtime;
 
+import io.arewealive.command.CommandId;
+import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -15,9 +19,11 @@ public final class StartupWait {
     /** Longer than a cluster takes to form after all its instances were lost. A node that needs more has a problem, which callers should learn. */
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
+    private static final int MAX_EARLY_IDS = 1_000;
     private static final Duration MIN_LEFT = Duration.ofMillis(1);
 
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final Set<CommandId> earlyIds = Collections.synchronizedSet(BoundedMap.set(MAX_EARLY_IDS));
     private final LongSupplier nanos;
     private final long limitNanos;
 
@@ -44,6 +50,18 @@ public final class StartupWait {
 
     void end() {
         ended.countDown();
+    }
+
+    /** Remembers an id that was created before the position of the log was known. */
+    void addEarlyId(CommandId id) {
+        if (isStarting()) {
+            earlyIds.add(id);
+        }
+    }
+
+    /** Returns whether this is the first use of such an id. An old cluster takes it for that of a forgotten command. */
+    public boolean takeEarlyId(CommandId id) {
+        return id.logIndex().orElse(1) == 0 && earlyIds.remove(id) && nanos.getAsLong() - limitNanos < 0;
     }
 
     /** Returns whether calls still wait. */

@@ -12,6 +12,7 @@ import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.Mailbox;
 import io.arewealive.core.runtime.PendingCalls;
+import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.status.RemedyStyle;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The outcomes of commands, above all of those that the node loop does not answer. No loop reads the mailbox in these tests. */
@@ -96,6 +98,29 @@ class CommandSubmitterTest {
 
         assertEquals(
                 List.of(new Outcome.Refused(ID, Refusal.INVALID, "let one vote first (log().addVoter(…))")), outcomes);
+    }
+
+    @Test
+    void firstUseOfAnIdFromBeforeTheJoinIsNotTakenForAForgottenCommand() throws Exception {
+        var starting = new PendingCalls(mailbox, new StartupWait(System::nanoTime));
+        var commands = new CommandSubmitter(starting, Wording.COMMANDS);
+        CommandId early = commands.newCommandId();
+        var forgotten = new Outcome.Unknown(early, "forgotten", true);
+        var done = new Outcome.Done(ID, 1, false, 1);
+        var twice = new FutureTask<>(
+                () -> Stream.generate(() -> commands.submit(early, new Command.Noop(), Duration.ofMillis(1)))
+                        .limit(2)
+                        .toList());
+        new Thread(twice).start();
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            starting.answer(FIRST_TOKEN, forgotten);
+            starting.answer(FIRST_TOKEN + 1, done);
+            starting.answer(FIRST_TOKEN + 2, forgotten);
+            return twice.isDone();
+        });
+
+        assertEquals(List.of(done, forgotten), twice.get());
     }
 
     /** Returns the list that receives the outcome. */

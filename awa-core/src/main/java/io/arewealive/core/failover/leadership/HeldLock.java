@@ -54,10 +54,10 @@ final class HeldLock implements ClusterLock {
     }
 
     /** Renews a lock whose grant has taken a fifth of its time or more, as during an election. Returns whether the caller can use it. */
-    boolean renewIfLate(Duration atMost) {
+    boolean renewIfLate(Duration atMost, Duration timeout) {
         long sentNanos = nowNanos();
         if (sentNanos - requestedNanos >= atMost.toNanos() / LockedTask.RENEWALS_PER_LEASE) {
-            if (!context.write(new KvWrite.Renew(token()), LockLease.WRITE_TIMEOUT)
+            if (!context.write(new KvWrite.Renew(token()), leftOf(timeout, requestedNanos))
                     .isDone()) {
                 return false;
             }
@@ -108,13 +108,17 @@ final class HeldLock implements ClusterLock {
                 return notExtended(earlier);
             }
         }
-        Duration left = LockLease.WRITE_TIMEOUT.minusNanos(nowNanos() - sentNanos);
-        Outcome outcome = await(then -> lease.replace(atMost, Collections.max(List.of(left, MIN_TIMEOUT)), then));
+
+        Outcome outcome = await(then -> lease.replace(atMost, leftOf(LockLease.WRITE_TIMEOUT, sentNanos), then));
         if (!outcome.isDone()) {
             return notExtended(outcome);
         }
         confirmed(sentNanos, atMost);
         return true;
+    }
+
+    private Duration leftOf(Duration timeout, long sinceNanos) {
+        return Collections.max(List.of(timeout.minusNanos(nowNanos() - sinceNanos), MIN_TIMEOUT));
     }
 
     private boolean notExtended(Outcome outcome) {

@@ -121,7 +121,7 @@ record LockRequest(
         HeldLock lock = newLock.get();
         Outcome outcome = HeldLock.await(then -> lock.acquire(atMost, timeout, then));
         if (outcome.isDone()) {
-            if (lock.renewIfLate(atMost)) {
+            if (lock.renewIfLate(atMost, timeout)) {
                 return new LockAttempt.Acquired(lock);
             }
             lock.close();
