@@ -96,7 +96,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
         Optional<NextRun> scheduled = entry.times()
                 .map(times -> NextRun.scheduled(
                         times,
-                        definition().catchesUp() || !canRun(),
+                        definition().catchesUp() || !canRun() || queues.isQueued(entry),
                         snapshot.withSkipped(times, entry.doneUntil(times, now)),
                         now));
         return entry.next(scheduled, snapshot.skippedUntil(), now).map(NextRun::at);

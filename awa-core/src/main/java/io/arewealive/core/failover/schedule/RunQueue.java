@@ -56,6 +56,11 @@ final class RunQueue {
         return admitted.contains(job) || waiting.timeOf(job).isPresent();
     }
 
+    /** Leaves the job that is being evaluated in the queue, if it is there. */
+    void keepPlace() {
+        isWaiting = true;
+    }
+
     /** Ends the evaluation of a job. It leaves the queue unless it has asked for admission again. */
     void evaluated(String job, boolean isClaiming, Optional<LocalRun> local) {
         if (!isWaiting) {

@@ -202,7 +202,9 @@ public final class ScheduleRules {
         runWrites.resume(evaluate, nowNanos);
         otherWrites.resume(evaluate, nowNanos);
         due.forEach(evaluate);
-        queue.advance(runWrites, evaluate);
+        if (snapshot.quorum() && snapshot.complete()) {
+            queue.advance(runWrites, evaluate);
+        }
         agenda.evaluated();
         decisions.addAll(watch.decide(
                 snapshot, !writes.isEmpty() || !decisions.isEmpty() || agenda.hasShortWaits(), nowNanos, wall));
@@ -248,8 +250,13 @@ public final class ScheduleRules {
             }
             conflicts.update(job, entry, snapshot);
             if (queue.limit().isPresent()) {
+                if (!snapshot.quorum() || !snapshot.complete()) {
+                    queue.keepPlace();
+                }
                 queue.evaluated(name, isClaiming(job, entry, nowNanos), job.localRun);
             }
+        } else {
+            queue.evaluated(name, false, Optional.empty());
         }
         if (job == null || job.localRun.isEmpty()) {
             abandonedRuns.decide(entry, snapshot, nowNanos).ifPresent(decisions::add);

@@ -25,7 +25,11 @@ class RunLimitTest {
 
         cluster.runAt(1, 30);
         assertTrue(cluster.shown().jobs().stream().allMatch(job -> job.state().isHealthy()));
-        cluster.run(120);
+        cluster.run(40);
+        cluster.hasQuorum = false;
+        cluster.run(2);
+        cluster.hasQuorum = true;
+        cluster.run(80);
 
         assertEquals(200, cluster.begun.size());
         assertEquals(200, Set.copyOf(cluster.begun).size());
@@ -47,7 +51,7 @@ class RunLimitTest {
     void queueThatStandsStillRaisesAnAlertThatNamesTheSetting() {
         TenantJobs cluster = limited(1, 1);
         cluster.runTime = Duration.ofDays(1);
-        cluster.register(2, job -> HOURLY);
+        cluster.register(2, job -> HOURLY.skippingMissed());
 
         cluster.runAt(1, 9 * 60);
         assertEquals(0, cluster.alerts);

@@ -35,6 +35,7 @@ final class TenantJobs {
     final List<String> begun = new ArrayList<>();
     int alerts;
     int mostRuns;
+    boolean hasQuorum = true;
     int refusedAsFull;
     boolean savesSpace = true;
     Duration runTime = Duration.ofSeconds(3);
@@ -125,7 +126,7 @@ final class TenantJobs {
 
     private JobSnapshot snapshot(int node) {
         return new JobSnapshot(
-                id(node), "web-" + node, true, true, JobEntries.of(records.snapshot()), members, Instant.MIN);
+                id(node), "web-" + node, true, hasQuorum, JobEntries.of(records.snapshot()), members, Instant.MIN);
     }
 
     private static NodeId id(int number) {
