@@ -15,6 +15,8 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.RemedyStyle;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -75,13 +77,16 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, R
     private Optional<DiscoverySetup> discovery() {
         return Optional.of(config.start().discovery())
                 .filter(DiscoverySettings::database)
-                .map(own -> new DiscoverySetup(
-                        own.quorum(),
-                        own.recover(),
-                        settings -> ClusterSettings.apply(config, settings)
-                                .start()
-                                .discovery()
-                                .timeout()));
+                .map(own -> new DiscoverySetup(own.quorum(), own.recover(), this::discoveryTimeout));
+    }
+
+    /** Without any setting of the cluster, this node may use {@linkplain LeaseTimes its own lease}. */
+    private Duration discoveryTimeout(Map<String, String> settings) {
+        Duration agreed =
+                ClusterSettings.apply(config, settings).start().discovery().timeout();
+        return settings.isEmpty()
+                ? Collections.max(List.of(agreed, config.start().discovery().timeout()))
+                : agreed;
     }
 
     private NodeSetup.FirstWait firstWait() {

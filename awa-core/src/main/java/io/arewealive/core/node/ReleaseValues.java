@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -28,6 +27,9 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
                     .putObject("values", each -> release.values().forEach(each::put)),
             fields -> new ReleaseValues(fields.flag("database"), texts(fields.object("values"))));
 
+    /** Stands for a value that was in use before, but on which the instances did not agree. */
+    private static final String UNKNOWN = "";
+
     ReleaseValues {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
@@ -44,9 +46,17 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
         return fields.names().stream().collect(Collectors.toMap(name -> name, fields::text));
     }
 
+    /** Returns the former values for a cluster that has none, as after an upgrade: what it has stored and any instance states may be unchanged. */
+    static ReleaseValues assumed(List<ReleaseValues> instances, Map<String, String> stored) {
+        Map<String, String> values = new TreeMap<>();
+        instances.forEach(each ->
+                each.values.keySet().stream().filter(stored::containsKey).forEach(key -> values.put(key, UNKNOWN)));
+        return new ReleaseValues(true, values);
+    }
+
     /** Returns the former values, updated by those that all instances have. None is removed: a one-off command may run without any settings. */
-    ReleaseValues agreedWith(List<ReleaseValues> instances, Map<String, String> former) {
-        Map<String, String> agreed = new TreeMap<>(former);
+    ReleaseValues agreedWith(List<ReleaseValues> instances, ReleaseValues former) {
+        Map<String, String> agreed = new TreeMap<>(former.values);
         values.forEach((key, value) -> {
             if (instances.stream().allMatch(other -> value.equals(other.values.get(key)))) {
                 agreed.put(key, value);
@@ -59,12 +69,11 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
         return other.values.entrySet().containsAll(values.entrySet());
     }
 
-    /** Returns the keys to adopt. Without former values, as after an upgrade, a stored value may be an operator's, and stays. */
-    Set<String> changedSince(Optional<ReleaseValues> former, Map<String, String> stored) {
+    /** Returns the keys to adopt. */
+    Set<String> changedSince(ReleaseValues former) {
         return values.keySet().stream()
-                .filter(key -> former.isPresent()
-                        ? !Objects.equals(values.get(key), former.get().values.get(key))
-                        : !stored.containsKey(key))
+                .filter(key -> !UNKNOWN.equals(former.values.get(key))
+                        && !Objects.equals(values.get(key), former.values.get(key)))
                 .collect(Collectors.toSet());
     }
 }

@@ -49,6 +49,8 @@ final class SettingsAdoption implements AutoCloseable {
     /** The nodes are asked again after this time, because one may have restarted unnoticed. */
     private static final long REPEAT_NANOS = Duration.ofSeconds(30).toNanos();
 
+    private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final Threads threads;
     private final AwaConfig config;
     private final ReleaseValues own;
@@ -59,7 +61,7 @@ final class SettingsAdoption implements AutoCloseable {
     private final ElasticExecutor executor;
     private final AtomicBoolean isBusy = new AtomicBoolean();
     private volatile List<NodeId> compared = List.of();
-    private volatile long comparedNanos;
+    private volatile long repeatNanos;
 
     /** The revision of the agreed values, if these include the values of this node. */
     private volatile long settledRevision = -1;
@@ -96,7 +98,7 @@ final class SettingsAdoption implements AutoCloseable {
             compared = List.of();
             return;
         }
-        boolean isDue = !ids(nodes).equals(compared) || threads.nowNanos() - comparedNanos > REPEAT_NANOS;
+        boolean isDue = !ids(nodes).equals(compared) || threads.nowNanos() - repeatNanos >= 0;
         if (isDue && !isBusy.getAndSet(true)) {
             try {
                 executor.execute(() -> run(nodes));
@@ -126,9 +128,10 @@ final class SettingsAdoption implements AutoCloseable {
 
     private void run(List<NodeStatus> nodes) {
         try {
+            compared = ids(nodes);
+            repeatNanos = threads.nowNanos() + RETRY_NANOS;
             if (compare(nodes)) {
-                comparedNanos = threads.nowNanos();
-                compared = ids(nodes);
+                repeatNanos = threads.nowNanos() + REPEAT_NANOS;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -150,16 +153,15 @@ final class SettingsAdoption implements AutoCloseable {
         if (answers.size() < nodes.size()) {
             return false;
         }
-        ReleaseValues agreed = own.agreedWith(
-                answers.stream()
-                        .filter(each -> each.hasDatabase() || !own.hasDatabase())
-                        .toList(),
-                former.map(ReleaseValues::values).orElse(Map.of()));
+        answers.removeIf(each -> own.hasDatabase() && !each.hasDatabase());
+        ReleaseValues before = former.orElseGet(
+                () -> ReleaseValues.assumed(answers, snapshots.latest().settings()));
+        ReleaseValues agreed = own.agreedWith(answers, before);
         if (former.equals(Optional.of(agreed))) {
             return true;
         }
         boolean adopts = own.hasDatabase() || leases.usesOwnLease(snapshots.latest());
-        if (adopts && !adopt(agreed.changedSince(former, snapshots.latest().settings()))) {
+        if (adopts && !adopt(agreed.changedSince(before))) {
             return false;
         }
         var write = new Command.Write(ReleaseValues.AGREED.writeAt(revision(entry), "", agreed));

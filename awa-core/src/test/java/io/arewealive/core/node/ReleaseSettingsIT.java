@@ -79,8 +79,11 @@ class ReleaseSettingsIT {
         set(awa, "awa.lease", "5s");
         awaiting().until(() -> shown(awa, "awa.lease").equals("5s"));
 
+        Awa oneOff = instances.join("one-off");
         awa.keyValue().unset(AGREED).orElseThrow();
         instances.join("other", LONG_LEASE);
+        awaitAgreed(awa, "");
+        oneOff.close();
 
         awaitAgreed(awa, "15s");
         assertEquals("5s", shown(awa, "awa.lease"));
