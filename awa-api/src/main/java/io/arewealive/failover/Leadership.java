@@ -47,7 +47,7 @@ public interface Leadership extends AutoCloseable {
     /**
      * Runs a task whenever this node is the leader, on a thread of its own that is interrupted when the leadership is lost.
      *
-     * <p>A task that returns is run again the next time this node becomes the leader. If the task throws, or returns after an interruption
+     * <p>A task that returns is run again the next time this node becomes the leader. If the task throws, or returns with its interrupt status set
      * while this node is still the leader, another node takes over, if there
      * is one. The task must not close the node, because {@code close} would wait for the task; use another thread for that.
      */

@@ -2,12 +2,14 @@ package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.failover.Leadership;
 import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -123,6 +125,31 @@ class SlowLeaderWorkIT {
 
             assertFalse(overlaps);
             awaiting().until(() -> closed.isDone() && next.failover().isLeader("export"));
+        }
+    }
+
+    @Test
+    void lostLockDoesNotClearTheInterruptionOfItsLeaderTask() {
+        var steps = new Phaser(2);
+        var isStillInterrupted = new CompletableFuture<Boolean>();
+        try (var instances = new Instances()) {
+            Awa awa = instances.join("nested");
+            awa.leadership("import").whileLeader(token -> {
+                try {
+                    awa.tryRun("batch", Duration.ofMinutes(1), lock -> {
+                        steps.arriveAndAwaitAdvance();
+                        throw new SQLException("connection lost");
+                    });
+                } catch (SQLException e) {
+                    isStillInterrupted.complete(Thread.currentThread().isInterrupted());
+                }
+            });
+            awaiting().until(() -> steps.getArrivedParties() == 1);
+            awa.close();
+            steps.arrive();
+
+            awaiting().until(isStillInterrupted::isDone);
+            assertTrue(isStillInterrupted.join());
         }
     }
 }

@@ -86,6 +86,9 @@ final class InMemoryFailover implements Failover {
                     task.run(lock.token());
                 } finally {
                     wasLost = node.compute(() -> locks.endTask(lock));
+                    if (wasLost) {
+                        threads.restoreStop();
+                    }
                 }
             }
             if (wasLost) {

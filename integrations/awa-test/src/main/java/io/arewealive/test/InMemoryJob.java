@@ -94,7 +94,7 @@ final class InMemoryJob {
     }
 
     void interrupt() {
-        running.ifPresent(Thread::interrupt);
+        running.ifPresent(threads::stop);
     }
 
     /** Without a quorum, a run loses its lease at once. */

@@ -37,7 +37,7 @@ final class LeaderTaskRunner {
             thread = Optional.of(threads.start(name, () -> run(token, previous)));
         } else if (previous.isPresent()) {
             threads.expectEnd(previous.get());
-            previous.get().interrupt();
+            threads.stop(previous.get());
         }
     }
 

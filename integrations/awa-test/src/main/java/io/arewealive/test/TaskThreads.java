@@ -1,15 +1,18 @@
 package io.arewealive.test;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 
 /** The threads of leader tasks and jobs. Thread-safe. */
 final class TaskThreads {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    private final Set<Thread> stopped = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final NodeContext node;
 
     /** Threads that are expected to end: jobs, and leader tasks that have been interrupted. */
@@ -68,6 +71,19 @@ final class TaskThreads {
             position.setStackTrace(thread.getStackTrace());
             failure.addSuppressed(position);
             throw failure;
+        }
+    }
+
+    /** Interrupts a task for good, because its leadership or its run has ended. */
+    void stop(Thread thread) {
+        stopped.add(thread);
+        thread.interrupt();
+    }
+
+    /** Restores that interruption of the calling thread, which the loss of a lock has cleared. */
+    void restoreStop() {
+        if (stopped.contains(Thread.currentThread())) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -1,9 +1,12 @@
 package io.arewealive.core.base.thread;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 /** A daemon thread that belongs to a node, which also writes its log lines. */
 final class NodeThread extends Thread {
 
     private final Threads owner;
+    private final AtomicInteger interruptions = new AtomicInteger();
 
     NodeThread(Threads owner, String name, Runnable work) {
         this(owner, name, work, true);
@@ -17,5 +20,17 @@ final class NodeThread extends Thread {
 
     Threads owner() {
         return owner;
+    }
+
+    @Override
+    public void interrupt() {
+        if (currentThread() != this) {
+            interruptions.incrementAndGet();
+        }
+        super.interrupt();
+    }
+
+    int interruptions() {
+        return interruptions.get();
     }
 }

@@ -240,6 +240,11 @@ public final class Threads implements AutoCloseable {
         LogHolder.LOG.warn("node={} {} log lines were dropped, because the log was not read fast enough", node, number);
     }
 
+    /** Returns how often others have interrupted the calling thread; 0 unless it belongs to a node. */
+    public static int interruptions() {
+        return Thread.currentThread() instanceof NodeThread own ? own.interruptions() : 0;
+    }
+
     /** Clears an interruption that code of the application has left on the calling thread, and that would end its next wait. */
     public static void clearInterrupt() {
         boolean unused = Thread.interrupted();

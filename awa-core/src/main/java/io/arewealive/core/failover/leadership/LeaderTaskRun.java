@@ -8,8 +8,6 @@ import io.arewealive.failover.LeaderTask;
 import io.arewealive.show.FailureText;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 
 /**
  * Runs a task while this node leads. A loss counts as handled only when the task has ended: a task that ignores its interruption prevents
@@ -26,24 +24,16 @@ final class LeaderTaskRun implements StoppableListener {
     private final String name;
     private final LeaderTask task;
     private final Threads threads;
-    private final BooleanSupplier isWithdrawn;
-    private final BiConsumer<String, Duration> resign;
+    private final Participation participation;
     private volatile Optional<Thread> running = Optional.empty();
     private boolean isLeader;
     private volatile Duration retryDelay = INITIAL_RETRY_DELAY;
 
-    /** @param resign releases the leadership after a failure, and does not claim it again for the given time */
-    LeaderTaskRun(
-            String name,
-            LeaderTask task,
-            Threads threads,
-            BooleanSupplier isWithdrawn,
-            BiConsumer<String, Duration> resign) {
-        this.isWithdrawn = isWithdrawn;
-        this.name = name;
+    LeaderTaskRun(Participation participation, LeaderTask task, Threads threads) {
+        this.participation = participation;
+        this.name = participation.name();
         this.task = task;
         this.threads = threads;
-        this.resign = resign;
     }
 
     @Override
@@ -92,9 +82,8 @@ final class LeaderTaskRun implements StoppableListener {
     private void run(long token) {
         try {
             task.run(token);
-            if (Thread.currentThread().isInterrupted() && !hasLeadershipEnded()) {
-                throw new InterruptedException(
-                        "the task returned after an interruption, but this node is still the leader");
+            if (!hasLeadershipEnded()) {
+                checkReturn(token);
             }
             retryDelay = INITIAL_RETRY_DELAY;
         } catch (Throwable e) {
@@ -102,10 +91,26 @@ final class LeaderTaskRun implements StoppableListener {
                 threads.failed("the task of " + name, "is restarted, here or on another node", e);
                 Duration now = retryDelay;
                 retryDelay = Backoff.next(now, MAX_RETRY_DELAY);
-                resign.accept(describe(e), now);
+                participation.taskFailed(describe(e), now);
             } else if (!(e instanceof InterruptedException)) {
                 LOG.info("node={} the task of {} has stopped with {}", threads.node(), name, e.toString());
             }
+        }
+    }
+
+    /** A task may return because it is complete, or because it wrongly takes the leadership for lost. */
+    private void checkReturn(long token) throws InterruptedException {
+        if (participation.hasLapsed(token)) {
+            participation.resign();
+        } else if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedException(
+                    "the task returned after an interruption, but this node is still the leader");
+        } else if (Threads.interruptions() > 0) {
+            LOG.warn(
+                    "node={} the task of {} has returned after an interruption, and counts as complete while this node stays the leader;"
+                            + " to have it restarted, let it throw the InterruptedException",
+                    threads.node(),
+                    name);
         }
     }
 
@@ -123,6 +128,6 @@ final class LeaderTaskRun implements StoppableListener {
 
     /** An interruption does not prove this: the application, a library or a lost lock may have caused it. */
     private synchronized boolean hasLeadershipEnded() {
-        return !isLeader || isWithdrawn.getAsBoolean();
+        return !isLeader || participation.isClosed();
     }
 }

@@ -20,6 +20,7 @@ final class LockedTask {
     private final long requestedNanos;
     private final RenewedLease lease;
     private final Thread caller = Thread.currentThread();
+    private final int earlierInterruptions = Threads.interruptions() - (caller.isInterrupted() ? 1 : 0);
     private boolean isGone;
     private boolean isLost;
     private boolean hasEnded;
@@ -46,11 +47,14 @@ final class LockedTask {
         }
     }
 
-    /** Returns whether the lock was lost. The caller receives an exception then, and its thread does not remain interrupted. */
+    /** Returns whether the lock was lost. The caller receives an exception then, and its thread remains interrupted only if its leadership or run has ended, too. */
     private synchronized boolean end() {
         hasEnded = true;
         if (isLost) {
             Threads.clearInterrupt();
+            if (Threads.interruptions() - earlierInterruptions > 1) {
+                caller.interrupt();
+            }
         }
         return isLost;
     }

@@ -53,6 +53,7 @@ public final class Participation implements Leadership {
     private Optional<Duration> stopTimeout = Optional.empty();
     private Optional<LeaderRecord> holder = Optional.empty();
     private volatile boolean closed;
+    private volatile long lapsedToken;
     private volatile LocalTenure held = new LocalTenure(0, 0);
 
     /** The fencing token, and the time until which it is valid; the token is 0 if this node does not lead. */
@@ -81,9 +82,14 @@ public final class Participation implements Leadership {
     @Override
     public OptionalLong token() {
         LocalTenure now = held;
-        return !closed && now.token() != 0 && nanos.getAsLong() - now.untilNanos() < 0
-                ? OptionalLong.of(now.token())
-                : OptionalLong.empty();
+        if (closed || now.token() == 0) {
+            return OptionalLong.empty();
+        }
+        if (nanos.getAsLong() - now.untilNanos() >= 0) {
+            lapsedToken = now.token();
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(now.token());
     }
 
     @Override
@@ -225,8 +231,21 @@ public final class Participation implements Leadership {
     @Override
     public void whileLeader(LeaderTask task) {
         Objects.requireNonNull(task, "task");
-        addListener(new LeaderTaskRun(
-                name, task, threads, () -> closed, (failure, pause) -> controller.taskFailed(name, failure, pause)));
+        addListener(new LeaderTaskRun(this, task, threads));
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** Returns whether a caller has seen this tenure as over, although a late renewal may have continued it. */
+    boolean hasLapsed(long token) {
+        return lapsedToken == token;
+    }
+
+    /** Releases the leadership, and does not claim it again for this time. */
+    void taskFailed(String failure, Duration pause) {
+        controller.taskFailed(name, failure, pause);
     }
 
     private void notifyListeners() {
