@@ -88,6 +88,8 @@
     <!-- Without the second compiler the code cache is too small. Only Linux knows the last option. -->
     <test.memory>-XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
 
+    <!-- Tests create files whose names are not ASCII. Those of other locales start their own JVM. -->
+    <test.locale>C.UTF-8</test.locale>
     <!-- JaCoCo puts its agent here; empty where it does not run. -->
     <argLine></argLine>
   </properties>
@@ -436,6 +438,9 @@
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <argLine>@{argLine} ${test.jvm} ${test.memory}</argLine>
+            <environmentVariables>
+              <LC_ALL>${test.locale}</LC_ALL>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -451,6 +456,9 @@
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <argLine>@{argLine} -XX:TieredStopAtLevel=1 ${test.memory}</argLine>
+            <environmentVariables>
+              <LC_ALL>${test.locale}</LC_ALL>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>

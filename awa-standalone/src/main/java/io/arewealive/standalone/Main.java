@@ -1,6 +1,8 @@
 package io.arewealive.standalone;
 
+import io.arewealive.core.process.guard.ProgramText;
 import io.arewealive.core.settings.Sources;
+import io.arewealive.show.FailureText;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Output;
@@ -47,6 +49,7 @@ import io.arewealive.standalone.command.status.StatusCommand;
 import io.arewealive.standalone.control.JmxServers;
 import io.arewealive.standalone.control.ReadOnlyRefusal;
 import java.io.FileDescriptor;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -130,9 +133,18 @@ public final class Main implements Callable<Integer> {
                 .setExpandAtFiles(false)
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(100)
-                .setExecutionStrategy(parsed -> checkOutput(shell, parsed, new CommandLine.RunLast().execute(parsed)))
+                .setExecutionStrategy(parsed -> checkOutput(shell, parsed, execute(parsed)))
                 .setParameterExceptionHandler((wrong, args) -> reportUsageError(shell, wrong))
                 .setExecutionExceptionHandler((failure, command, parsed) -> failed(shell, failure, parsed));
+    }
+
+    private static int execute(ParseResult parsed) {
+        try {
+            ProgramText.requireIntact(parsed.originalArgs());
+        } catch (IOException e) {
+            throw new ParameterException(subcommand(parsed).commandSpec().commandLine(), FailureText.of(e), e);
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     private static Map<String, Supplier<Object>> subcommands(Shell shell, StopTrigger stop) {

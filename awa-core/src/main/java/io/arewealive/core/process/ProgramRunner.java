@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.process.guard.ProgramEnvironment;
+import io.arewealive.core.process.guard.ProgramText;
 import io.arewealive.core.process.guard.ShellFinder;
 import java.io.File;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -233,13 +235,13 @@ public final class ProgramRunner implements AutoCloseable {
         command.add(job.user().orElse(""));
         command.add(relays.map(RelayedOutput::directory).map(Path::toString).orElse(""));
         command.addAll(job.argv());
-        var builder = new ProcessBuilder(command);
+        var builder = new ProcessBuilder();
         job.directory().map(Path::toFile).ifPresent(builder::directory);
-        Map<String, String> environment = builder.environment();
-        ProgramEnvironment.clean(environment);
-        environment.putAll(job.environment());
+        ProgramEnvironment.clean(builder.environment());
+        Map<String, String> environment = new HashMap<>(job.environment());
         environment.put(RUN_ID_VARIABLE, id);
         group.ifPresent(each -> environment.put(GROUP_VARIABLE, each.directory().toString()));
+        ProgramText.pass(builder, command, environment);
         ScriptForm.check(job.argv().get(0));
         try {
             return builder.start();

@@ -119,6 +119,16 @@ class LauncherScriptIT {
         assertTrue(run.out().contains("awa.data=/srv/d\u00E4t\u00E4\n"), run::toString);
     }
 
+    /** ssh passes on the locale of its client, which the server may lack. */
+    @Test
+    void refusesArgumentsThatMissingLocaleHasAltered() throws IOException {
+        var run = run(
+                Map.of("LC_ALL", "xx_XX.UTF-8", "AWA_CDS", "off"), awa.toString(), "kv", "set", "city", "Z\u00FCrich");
+
+        assertTrue(
+                run.err().contains("an argument has characters that the locale of this process lacks"), run::toString);
+    }
+
     @Test
     void usesOptionsWithPortOrFileOnlyForServer() throws IOException {
         List<String> exclusive = List.of(

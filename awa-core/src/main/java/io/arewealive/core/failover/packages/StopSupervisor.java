@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.process.guard.GuardEndpoint;
-import io.arewealive.core.process.guard.ProgramEnvironment;
 import io.arewealive.core.process.guard.ShellFinder;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,7 +13,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,16 +62,14 @@ final class StopSupervisor implements AutoCloseable {
         if (!Files.isReadable(UPTIME)) {
             throw new IOException("failover packages require Linux");
         }
-        Map<String, String> environment = new HashMap<>(System.getenv());
-        ProgramEnvironment.clean(environment);
         this.process = ShellFinder.ofDefaultPath()
+                .inheritingEnvironment()
                 .start(
                         "awa-packages of " + threads.node(),
                         StopSupervisor.class,
                         "stop-supervisor.sh",
                         directory.toString(),
-                        ProcessBuilder.Redirect.PIPE,
-                        environment);
+                        ProcessBuilder.Redirect.PIPE);
         threads.single("awa-stop-replies-" + threads.node(), this::listen).start();
         Files.writeString(directory.resolve(PID), process.pid() + "", US_ASCII);
         Files.deleteIfExists(directory.resolve(SUCCESSOR_MARK));

@@ -7,9 +7,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,10 +32,21 @@ public final class ShellFinder {
     private static final String USUAL_PATH = ":/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin";
 
     private final String path;
+    private final boolean inherits;
 
     /** @param path the directories in which to search for programs, in the format of the variable PATH */
     public ShellFinder(String path) {
+        this(path, false);
+    }
+
+    private ShellFinder(String path, boolean inherits) {
         this.path = path;
+        this.inherits = inherits;
+    }
+
+    /** Returns a finder whose shells inherit the {@link ProgramEnvironment}, byte for byte. Other shells inherit only the path. */
+    public ShellFinder inheritingEnvironment() {
+        return new ShellFinder(path, true);
     }
 
     /** Returns the shells on the path of this process and in the usual directories. */
@@ -96,25 +106,32 @@ public final class ShellFinder {
                 .or(() -> busybox.map(each -> List.of(each, "sh")))
                 .orElseThrow(() -> new IOException("neither bash nor busybox is installed on this machine")));
         command.addAll(List.of("-c", LOADER, name, busybox.orElse(""), argument));
-        var builder = new ProcessBuilder(command)
+        var builder = new ProcessBuilder()
                 .directory(new File("/"))
                 .redirectOutput(output)
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().clear();
-        builder.environment().putAll(environment);
+        if (inherits) {
+            ProgramEnvironment.clean(builder.environment());
+        } else {
+            builder.environment().keySet().removeIf(variable -> !variable.equals("PATH"));
+        }
         builder.environment()
                 .keySet()
                 .removeAll(List.of("BASH_ENV", "ENV")); // the shell would execute the files that they name
-        builder.environment().put("PATH", path);
+        Map<String, String> variables = new HashMap<>(environment);
+        if (ProgramText.isIntact(path)) {
+            variables.put("PATH", path);
+        }
+        ProgramText.pass(builder, command, variables);
         return builder.start();
     }
 
     private Optional<String> find(String program) {
         return Stream.of(path.split(File.pathSeparator))
-                .filter(directory -> directory.startsWith("/"))
-                .map(directory -> Path.of(directory, program))
-                .filter(Files::isExecutable)
-                .map(Path::toString)
+                .filter(directory -> directory.startsWith("/") && ProgramText.isIntact(directory))
+                .map(directory -> new File(directory, program))
+                .filter(File::canExecute)
+                .map(File::toString)
                 .findFirst();
     }
 }
