@@ -68,7 +68,8 @@ public final class AwaBuilder {
      *
      * <p>By default, work continues with the database and any one voter, or with all of two or more voters while the database is down
      * ({@code awa.discovery.quorum}). Instances on several hosts also need {@link #keys} or
-     * {@link #keysInDatabase}. AWA never closes the data source, and returns each connection after a few statements.
+     * {@link #keysInDatabase}. AWA never closes the data source, and returns each connection after a few statements. Beside a pool of
+     * HikariCP it opens one connection of its own, unless {@code awa.datasource.own-connection} is false.
      */
     public AwaBuilder database(DataSource database) {
         return use(database, "awa.discovery", "database");

@@ -164,7 +164,9 @@ public enum ProblemCode {
     /** The handover of a leadership has waited for a minute, because a task does not end. */
     LEADER_TASK_NOT_STOPPED,
     /** Leader tasks have failed on a node, which is offered fewer of them. */
-    LEADER_TASK_FAILED;
+    LEADER_TASK_FAILED,
+    /** This node waits for a connection of the application's pool. */
+    POOL_EXHAUSTED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -40,7 +40,7 @@ class ReferencePagesTest {
     private static final List<Map.Entry<String, String>> TOPICS = List.of(
             Map.entry(
                     "Node",
-                    "node bind data first join bootstrap discovery expected-instances tie-breaker store log config"),
+                    "node bind data first join bootstrap discovery datasource expected-instances tie-breaker store log config"),
             Map.entry("Cluster", "cluster profile liveness lease voters notify kv changes events snapshot"),
             Map.entry("Security", "security"),
             Map.entry("Backups", "backup"),

@@ -90,6 +90,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import javax.management.MBeanServer;
 
 /**
@@ -123,6 +124,7 @@ final class NodeAssembly {
     private Optional<ClusterKeys> keys = Optional.empty();
     private Optional<KnownNodesWriter> knownNodesWriter = Optional.empty();
     private volatile Runnable onSnapshot = () -> {};
+    private volatile boolean needsDatabase = true;
 
     /** How far the clock of this node was behind that of the cluster when it began to stop. */
     private volatile long clockLagMillis;
@@ -181,7 +183,7 @@ final class NodeAssembly {
     private Awa assemble() {
         var keySource = new KeySource(config, wallClock);
         keys = keySource.openFile();
-        var storage = new Storage(config, plan, wallClock);
+        var storage = closeSequence.add(new Storage(config, plan, wallClock, threads, () -> needsDatabase));
         if (config.place().directory().map(DataDirectory::isNew).orElse(true)) {
             HeapCheck.ofProcess().requireRoomFor(config, wording);
         }
@@ -314,7 +316,8 @@ final class NodeAssembly {
                 calls.startup(),
                 new LeaseTimes(config));
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
-        statusAssembler.setLocalProblems(controllers::problems);
+        statusAssembler.setLocalProblems(() -> Stream.concat(controllers.problems().stream(), storage.problems())
+                .toList());
         statusAssembler.setSources(
                 controllers.leaderships()::drivers, controllers.leaderships().jobs()::conflicts);
         var settings = new EffectiveSettings(config.withPort(channel.port()), snapshots);
@@ -545,6 +548,8 @@ final class NodeAssembly {
     private void published(NodeSnapshot snapshot) {
         lifecycle.published(snapshot);
         calls.startup().published(snapshot);
+        needsDatabase = !snapshot.status().quorum()
+                || snapshot.status().voters().contains(snapshot.status().viewer());
         updateKeyExpiry();
         knownNodesWriter.ifPresent(each -> each.update(snapshot));
         tieBreakerLog.update(snapshot.status());

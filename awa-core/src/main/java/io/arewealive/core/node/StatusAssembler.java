@@ -95,7 +95,7 @@ final class StatusAssembler {
         scheduleConflicts = conflicts;
     }
 
-    /** Sets the source of the problems of the packages and hooks on this node. */
+    /** Sets the source of the problems of the packages, hooks and pools on this node. */
     void setLocalProblems(Supplier<List<Problem>> source) {
         localProblems = source;
     }

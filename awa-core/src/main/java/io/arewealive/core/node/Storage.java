@@ -1,33 +1,86 @@
 package io.arewealive.core.node;
 
 import io.arewealive.AwaProvider;
+import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.runtime.StoreWriter;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
+import io.arewealive.core.settings.DiscoverySettings;
 import io.arewealive.core.storage.database.StorePlace;
 import io.arewealive.core.storage.database.TableStore;
 import io.arewealive.core.storage.database.TableStores;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.log.DataDirectory;
+import io.arewealive.core.storage.pool.HostConnections;
 import io.arewealive.core.storage.tiebreaker.TieBreaker;
 import io.arewealive.core.storage.tiebreaker.TieBreakers;
+import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
 
 /** Creates the stores that the configuration selects. */
-record Storage(AwaConfig config, AwaProvider.Plan plan, InstantSource wallClock) {
+final class Storage implements AutoCloseable {
+    private final AwaConfig config;
+    private final AwaProvider.Plan plan;
+    private final InstantSource wallClock;
+    private final Optional<HostConnections> discoveryConnections;
+    private final Optional<HostConnections> tieBreakerConnections;
+    private final Optional<DiscoveryTable> discoveryTable;
+
+    /** @param needsDatabase whether the quorum may depend on a request of this node */
+    Storage(
+            AwaConfig config,
+            AwaProvider.Plan plan,
+            InstantSource wallClock,
+            Threads threads,
+            BooleanSupplier needsDatabase) {
+        this.config = config;
+        this.plan = plan;
+        this.wallClock = wallClock;
+        boolean allowsOwn = config.setting(HostConnections.SETTING).equals(Optional.of("true"));
+        BiFunction<DataSource, String, HostConnections> connect = (source, subject) -> new HostConnections(
+                threads,
+                source,
+                new HostConnections.Options(
+                        allowsOwn, HostConnections.LIFETIME, subject, needsDatabase, config::masked));
+        DiscoverySettings settings = config.start().discovery();
+        Optional<DataSource> discovery = plan.dataSource("awa.discovery").filter(unused -> settings.database());
+        Optional<DataSource> tieBreaker = config.setting("awa.tie-breaker")
+                .filter("datasource"::equals)
+                .flatMap(unused -> plan.dataSource("awa.tie-breaker"));
+        discoveryConnections = discovery.map(source -> connect.apply(source, "discovery"));
+        tieBreakerConnections = tieBreaker.equals(discovery)
+                ? discoveryConnections
+                : tieBreaker.map(source -> connect.apply(source, "witness"));
+        discoveryTable = discoveryConnections.map(
+                connections -> new DiscoveryTable(connections, config.identity().cluster(), settings.createsTable()));
+    }
 
     /** Returns the table through which the nodes find each other, if they use one. */
     Optional<DiscoveryTable> discoveryTable() {
-        return plan.dataSource("awa.discovery")
-                .filter(unused -> config.start().discovery().database())
-                .map(database -> new DiscoveryTable(
-                        database,
-                        config.identity().cluster(),
-                        config.start().discovery().createsTable()));
+        return discoveryTable;
+    }
+
+    /** Returns the problems with the pools of the application. */
+    Stream<Problem> problems() {
+        return connections().flatMap(each -> each.problem().stream());
+    }
+
+    private Stream<HostConnections> connections() {
+        return Stream.concat(discoveryConnections.stream(), tieBreakerConnections.stream())
+                .distinct();
+    }
+
+    @Override
+    public void close() {
+        connections().forEach(HostConnections::close);
     }
 
     /** Returns what opens the tie-breaker, if there is one. */
@@ -42,7 +95,7 @@ record Storage(AwaConfig config, AwaProvider.Plan plan, InstantSource wallClock)
                 return TieBreakers.in(Path.of(place.substring("file:".length())).toAbsolutePath());
             }
             return place.equals("datasource")
-                    ? TieBreakers.in(plan.dataSource("awa.tie-breaker").orElseThrow())
+                    ? TieBreakers.in(tieBreakerConnections.orElseThrow())
                     : TieBreakers.in(
                             place, config.setting("awa.tie-breaker.user"), config.setting("awa.tie-breaker.password"));
         });

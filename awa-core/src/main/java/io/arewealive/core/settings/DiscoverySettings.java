@@ -1,6 +1,7 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.core.consensus.discovery.QuorumSetting;
+import io.arewealive.core.storage.pool.HostConnections;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -58,6 +59,11 @@ public record DiscoverySettings(
                     ValueTypes.duration("6s", "1h"),
                     "How long a node must be silent in the database and on the network before it counts as gone; at least three leases are used.")
             .defaultsTo("15s");
+    private static final KeySpec<Boolean> OWN_CONNECTION = KeySpec.of(
+                    HostConnections.SETTING,
+                    ValueTypes.flag(),
+                    "Whether AWA opens one connection beside a HikariCP pool for discovery and tie-breaker, instead of waiting for the pool.")
+            .defaultsTo("true");
     private static final KeySpec<Integer> EXPECTED = KeySpec.of(
             "awa.expected-instances",
             ValueTypes.count(2, 100),
@@ -74,7 +80,7 @@ public record DiscoverySettings(
     }
 
     static List<KeySpec<?>> all() {
-        return List.of(METHOD, KEYS, QUORUM, CREATE_TABLE, RECOVER, TIMEOUT, EXPECTED);
+        return List.of(METHOD, KEYS, QUORUM, CREATE_TABLE, RECOVER, TIMEOUT, OWN_CONNECTION, EXPECTED);
     }
 
     static DiscoverySettings of(SettingValues values, Duration lease) {

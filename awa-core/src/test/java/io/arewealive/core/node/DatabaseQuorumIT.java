@@ -145,7 +145,10 @@ class DatabaseQuorumIT {
     @Test
     void twoInstancesContinueWhileThePoolIsExhausted() throws SQLException {
         HikariDataSource database = pool("jdbc:h2:mem:" + UUID.randomUUID());
-        List<Awa> nodes = form(() -> database, "a", "b");
+        List<Awa> nodes = Stream.of("a", "b")
+                .map(name -> start(instance(database, name).set("awa.datasource.own-connection", "false")))
+                .toList();
+        awaitHealthy(nodes);
 
         try (Connection one = database.getConnection();
                 Connection other = database.getConnection()) {

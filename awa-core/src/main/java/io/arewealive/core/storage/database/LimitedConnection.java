@@ -42,6 +42,19 @@ public final class LimitedConnection implements AutoCloseable {
         return connection;
     }
 
+    public DatabaseProduct product() throws SQLException {
+        return DatabaseProduct.of(connection);
+    }
+
+    /** Returns whether the database still answers on this connection. */
+    public boolean isValid() {
+        try {
+            return connection.isValid(QUERY_TIMEOUT_SECONDS);
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
     /** Prepares a statement with a time limit. */
     public PreparedStatement prepare(String sql) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(sql);
@@ -62,8 +75,7 @@ public final class LimitedConnection implements AutoCloseable {
 
     /** Lets PostgreSQL end the current transaction, and so release its locks, if this host is lost in the middle of it. */
     public void limitTransaction() throws SQLException {
-        if (!connection.getAutoCommit()
-                && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+        if (!connection.getAutoCommit() && product() == DatabaseProduct.POSTGRESQL) {
             try (PreparedStatement limit = prepare(
                     "SET LOCAL idle_in_transaction_session_timeout = " + LoginLimits.RESPONSE_TIMEOUT.toMillis())) {
                 limit.execute();

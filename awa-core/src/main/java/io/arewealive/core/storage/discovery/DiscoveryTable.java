@@ -10,8 +10,8 @@ import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.raft.LogWrite;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.TableQuery;
+import io.arewealive.core.storage.pool.Connections;
 import io.arewealive.show.FailureText;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,8 +24,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
- * The rows of one cluster in the table {@code awa_discovery}. Each call borrows a connection, and returns
- * it as it was. Thread-safe.
+ * The rows of one cluster in the table {@code awa_discovery}. Thread-safe.
  */
 public final class DiscoveryTable {
     /** Only MySQL and MariaDB read the comment. They would otherwise ignore the case of names. */
@@ -49,12 +48,17 @@ public final class DiscoveryTable {
     /** An SQL state that does not suggest a missing table. */
     private static final String DATA_ERROR = "22000";
 
-    private final DataSource database;
+    private final Connections database;
     private final String cluster;
     private final boolean createsTable;
 
-    /** @param createsTable whether the table is created if it is missing */
+    /** Creates a table that borrows a connection for each call. */
     public DiscoveryTable(DataSource database, String cluster, boolean createsTable) {
+        this(Connections.borrowedFrom(database), cluster, createsTable);
+    }
+
+    /** @param createsTable whether the table is created if it is missing */
+    public DiscoveryTable(Connections database, String cluster, boolean createsTable) {
         this.createsTable = createsTable;
         this.database = database;
         this.cluster = cluster;
@@ -62,16 +66,12 @@ public final class DiscoveryTable {
 
     /** Returns all rows. */
     public List<DiscoveryRow> list() throws SQLException {
-        try (var connection = new LimitedConnection(database.getConnection())) {
-            return list(connection);
-        }
+        return database.use(this::list);
     }
 
     /** Returns whether the connections are marked as read-only. */
     public boolean isReadOnly() throws SQLException {
-        try (Connection connection = database.getConnection()) {
-            return connection.isReadOnly();
-        }
+        return database.use(connection -> connection.jdbc().isReadOnly());
     }
 
     /** Returns all rows, after a write that is rolled back because its second change matches no row. */
@@ -100,28 +100,29 @@ public final class DiscoveryTable {
 
     /** Makes all changes or none, and then reads all rows. */
     public DiscoveryAnswer.Listed change(List<RowChange> changes) throws SQLException {
-        try (var connection = new LimitedConnection(database.getConnection())) {
-            return new DiscoveryAnswer.Listed(changes.isEmpty() || apply(connection, changes), list(connection));
-        }
+        return database.use(connection ->
+                new DiscoveryAnswer.Listed(changes.isEmpty() || apply(connection, changes), list(connection)));
     }
 
     /** Accesses the log. Each statement commits by itself. */
     public LogAnswer execute(LogRequest request) throws SQLException {
-        try (var connection = new LimitedConnection(database.getConnection())) {
-            connection.setAutoCommit(true);
-            var blocks = new LogBlocks(connection, cluster);
-            if (request instanceof LogRequest.Read read) {
-                return new LogAnswer.Blocks(blocks.read(read.last()));
-            }
-            if (request instanceof LogRequest.Discard discard) {
-                return new LogAnswer.Done(blocks.discard(discard.firstNeeded()));
-            }
-            LogWrite write = ((LogRequest.Write) request).write();
-            DiscoveryRow head = LogCodec.rowOf(write.head());
-            blocks.insert(write.blocks());
-            return new LogAnswer.Done(apply(connection, List.of(RowChange.put(write.expectedRevision(), head)))
-                    || select(connection).contains(head));
+        return database.use(connection -> execute(connection, request));
+    }
+
+    private LogAnswer execute(LimitedConnection connection, LogRequest request) throws SQLException {
+        connection.setAutoCommit(true);
+        var blocks = new LogBlocks(connection, cluster);
+        if (request instanceof LogRequest.Read read) {
+            return new LogAnswer.Blocks(blocks.read(read.last()));
         }
+        if (request instanceof LogRequest.Discard discard) {
+            return new LogAnswer.Done(blocks.discard(discard.firstNeeded()));
+        }
+        LogWrite write = ((LogRequest.Write) request).write();
+        DiscoveryRow head = LogCodec.rowOf(write.head());
+        blocks.insert(write.blocks());
+        return new LogAnswer.Done(apply(connection, List.of(RowChange.put(write.expectedRevision(), head)))
+                || select(connection).contains(head));
     }
 
     private List<DiscoveryRow> list(LimitedConnection connection) throws SQLException {

@@ -3,13 +3,13 @@ package io.arewealive.core.storage.tiebreaker;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.TableQuery;
-import java.sql.Connection;
+import io.arewealive.core.storage.pool.Connections;
+import io.arewealive.kv.Reading;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A tie-breaker in a row of the table {@code awa_witness} of any SQL database. The table is created if it is missing.
@@ -28,58 +28,22 @@ final class DatabaseTieBreaker implements TieBreaker {
             "UPDATE awa_witness SET record_number = ?, content = ? WHERE cluster_id = ? AND record_number = ?";
 
     private final Connections connections;
-    private final boolean keepsConnection;
-    private @Nullable LimitedConnection open;
 
-    /** Opens connections. */
-    interface Connections {
-        Connection open() throws SQLException;
-    }
-
-    /**
-     * Creates a tie-breaker.
-     *
-     * @param keepsConnection whether a connection stays open until it fails, instead of being returned after each request
-     */
-    DatabaseTieBreaker(Connections connections, boolean keepsConnection) {
+    DatabaseTieBreaker(Connections connections) {
         this.connections = connections;
-        this.keepsConnection = keepsConnection;
     }
 
     @Override
     public Reading read(UUID clusterId) throws SQLException {
-        boolean isFresh = open == null;
+        boolean isFresh = !(connections instanceof KeptConnection kept && kept.isOpen());
         try {
-            return with(connection -> readOrMark(connection, clusterId));
+            return connections.use(connection -> readOrMark(connection, clusterId));
         } catch (SQLException e) {
             if (isFresh) {
                 throw e;
             }
-            return with(connection ->
-                    readOrMark(connection, clusterId)); // the open connection had ended while it was not used
-        }
-    }
-
-    /** A task that uses a connection. */
-    private interface Work<T> {
-        T with(LimitedConnection connection) throws SQLException;
-    }
-
-    private <T> T with(Work<T> work) throws SQLException {
-        if (!keepsConnection) {
-            try (var borrowed = new LimitedConnection(connections.open())) {
-                return work.with(borrowed);
-            }
-        }
-        boolean succeeded = false;
-        try {
-            T result = work.with(connection());
-            succeeded = true;
-            return result;
-        } finally {
-            if (!succeeded) {
-                close();
-            }
+            // The open connection had ended while it was not used.
+            return connections.use(connection -> readOrMark(connection, clusterId));
         }
     }
 
@@ -124,7 +88,7 @@ final class DatabaseTieBreaker implements TieBreaker {
 
     @Override
     public boolean write(UUID clusterId, TieBreakerRecord next) throws SQLException {
-        return with(connection -> {
+        return connections.use(connection -> {
             try (PreparedStatement update = connection.prepare(WRITE)) {
                 update.setLong(1, next.number());
                 update.setString(2, next.text());
@@ -137,21 +101,10 @@ final class DatabaseTieBreaker implements TieBreaker {
         });
     }
 
-    private LimitedConnection connection() throws SQLException {
-        LimitedConnection connection = open;
-        if (connection == null) {
-            connection = new LimitedConnection(connections.open());
-            open = connection;
-        }
-        return connection;
-    }
-
     @Override
     public void close() {
-        LimitedConnection connection = open;
-        open = null;
-        if (connection != null) {
-            connection.discard();
+        if (connections instanceof KeptConnection kept) {
+            kept.close();
         }
     }
 }

@@ -2,13 +2,13 @@ package io.arewealive.core.storage.tiebreaker;
 
 import io.arewealive.core.base.values.LoginLimits;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
+import io.arewealive.core.storage.pool.Connections;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Properties;
-import javax.sql.DataSource;
 
 /** Creates tie-breakers. No connection is made before the first use. */
 public final class TieBreakers {
@@ -25,9 +25,9 @@ public final class TieBreakers {
         return new DiscoveryTieBreaker(table);
     }
 
-    /** Returns a tie-breaker in a database of the host application. Connections are returned after each request. */
-    public static TieBreaker in(DataSource database) {
-        return new DatabaseTieBreaker(database::getConnection, false);
+    /** Returns a tie-breaker in a database of the host application. */
+    public static TieBreaker in(Connections database) {
+        return new DatabaseTieBreaker(database);
     }
 
     /**
@@ -39,7 +39,7 @@ public final class TieBreakers {
         Properties login = LoginLimits.of(url);
         user.ifPresent(it -> login.setProperty("user", it));
         password.ifPresent(it -> login.setProperty("password", it));
-        return new DatabaseTieBreaker(() -> connect(url, login), true);
+        return new DatabaseTieBreaker(new KeptConnection(() -> connect(url, login)));
     }
 
     private static Connection connect(String url, Properties login) throws SQLException {

@@ -1,6 +1,7 @@
 package io.arewealive.core.storage.tiebreaker;
 
 import io.arewealive.core.storage.discovery.DiscoveryTable;
+import io.arewealive.core.storage.pool.Connections;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -42,7 +43,7 @@ class HsqldbTieBreakerTest {
             };
             source.setUrl(url);
             source.setUser("SA");
-            return TieBreakers.in(source);
+            return TieBreakers.in(Connections.borrowedFrom(source));
         }
     }
 
@@ -75,7 +76,7 @@ class HsqldbTieBreakerTest {
             };
             source.setUrl(url);
             source.setUser("SA");
-            return TieBreakers.in(source);
+            return TieBreakers.in(Connections.borrowedFrom(source));
         }
 
         private static <T> T translating(Class<T> type, T target) {

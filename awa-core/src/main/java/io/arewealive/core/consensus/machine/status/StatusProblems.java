@@ -232,7 +232,7 @@ public final class StatusProblems {
 
     private String quorumRemedy() {
         return context.raft().membership().usesDatabase()
-                ? "start what is missing, or repair the network; until then this node cannot write or work"
+                ? "start what is missing, or check the database, its connection pool and the network; until then this node cannot write or work"
                 : "start the missing voters, or repair the network; until then nothing can be written, and nothing is lost";
     }
 

@@ -1,0 +1,24 @@
+package io.arewealive.core.storage.database;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** The databases that need special statements. */
+public enum DatabaseProduct {
+    POSTGRESQL,
+    ORACLE,
+    SQL_SERVER,
+    OTHER;
+
+    static DatabaseProduct of(Connection connection) throws SQLException {
+        String name = connection.getMetaData().getDatabaseProductName();
+        if (name.startsWith("Oracle")) {
+            return ORACLE;
+        }
+        return switch (name) {
+            case "PostgreSQL" -> POSTGRESQL;
+            case "Microsoft SQL Server" -> SQL_SERVER;
+            default -> OTHER;
+        };
+    }
+}

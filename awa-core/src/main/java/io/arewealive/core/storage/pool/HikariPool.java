@@ -1,0 +1,140 @@
+package io.arewealive.core.storage.pool;
+
+import io.arewealive.core.storage.database.LimitedConnection;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import javax.sql.DataSource;
+
+/**
+ * A running pool of HikariCP. That is no dependency of AWA, so its public methods are called by reflection.
+ *
+ * @param type the class {@code HikariDataSource}
+ * @param config the instance of that class
+ * @param pool its {@code HikariPoolMXBean}
+ */
+record HikariPool(Class<?> type, Object config, Object pool) {
+
+    /** Returns the class {@code HikariDataSource}, if the application has it. */
+    static Optional<Class<?>> typeFor(DataSource source) {
+        for (Class<?> known : List.of(source.getClass(), HikariPool.class)) {
+            try {
+                return Optional.of(Class.forName("com.zaxxer.hikari.HikariDataSource", false, known.getClassLoader()));
+            } catch (ClassNotFoundException | LinkageError e) {
+                // the other class loader may have it
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the pool that a data source is or currently wraps; empty if there is none, or it does not run. */
+    static Optional<HikariPool> behind(DataSource source, Class<?> type) {
+        try {
+            if (!source.isWrapperFor(type)) {
+                return Optional.empty();
+            }
+            Object config = source.unwrap(type);
+            return get(type, config, "isClosed").equals(Optional.of(false))
+                    ? get(type, config, "getHikariPoolMXBean").map(pool -> new HikariPool(type, config, pool))
+                    : Optional.empty();
+        } catch (SQLException | RuntimeException e) {
+            return Optional.empty(); // a wrapper that does not reveal its pool
+        }
+    }
+
+    String name() {
+        return text("getPoolName").orElse("");
+    }
+
+    boolean hasIdleConnection() {
+        return count("getIdleConnections") > 0;
+    }
+
+    boolean isExhausted() {
+        return count("getActiveConnections")
+                >= (int) get(type, config, "getMaximumPoolSize").orElse(Integer.MAX_VALUE);
+    }
+
+    /** Opens a connection as the pool would now, but outside of it. */
+    Connection connect() throws SQLException {
+        var driver = (DataSource) get(pool.getClass(), pool, "getUnwrappedDataSource")
+                .orElseThrow(() -> new SQLException("this version of HikariCP does not reveal its driver"));
+        Optional<Object> credentials = credentials();
+        Function<String, Optional<String>> login = getter -> credentials.isPresent()
+                ? get(credentials.get().getClass(), credentials.get(), getter).map(String::valueOf)
+                : text(getter);
+        Optional<String> user = login.apply("getUsername");
+        return user.isEmpty()
+                ? driver.getConnection()
+                : driver.getConnection(user.get(), login.apply("getPassword").orElse(null));
+    }
+
+    /** Prepares a connection as the pool prepares its own. */
+    void initialize(LimitedConnection connection) throws SQLException {
+        connection.setAutoCommit(true);
+        if (get(type, config, "isReadOnly").equals(Optional.of(true))) {
+            connection.jdbc().setReadOnly(true);
+        }
+        Optional<String> catalog = text("getCatalog");
+        if (catalog.isPresent()) {
+            connection.jdbc().setCatalog(catalog.get());
+        }
+        Optional<String> schema = text("getSchema");
+        if (schema.isPresent()) {
+            connection.jdbc().setSchema(schema.get());
+        }
+        Optional<String> sql = text("getConnectionInitSql");
+        if (sql.isPresent()) {
+            try (Statement statement = connection.jdbc().createStatement()) {
+                statement.execute(sql.get());
+            }
+        }
+    }
+
+    /** Short-lived passwords come from a provider, or from a subclass that overrides one of two getters, depending on the version. */
+    private Optional<Object> credentials() {
+        boolean overridesPassword = method(config.getClass(), "getPassword")
+                .filter(getter -> !getter.getDeclaringClass().isAssignableFrom(type))
+                .isPresent();
+        return method(type, "getCredentialsProvider")
+                .flatMap(getter -> call(getter, config)
+                        .flatMap(provider -> get(getter.getReturnType(), provider, "getCredentials")))
+                .or(() -> overridesPassword ? Optional.empty() : get(type, config, "getCredentials"));
+    }
+
+    private Optional<String> text(String getter) {
+        return get(type, config, getter).map(String::valueOf);
+    }
+
+    private int count(String getter) {
+        return (int) get(pool.getClass(), pool, getter).orElse(0);
+    }
+
+    /** Returns the result of a getter; empty if it is null, or this version has no such method. */
+    private static Optional<Object> get(Class<?> type, Object target, String getter) {
+        return method(type, getter).flatMap(method -> call(method, target));
+    }
+
+    private static Optional<Method> method(Class<?> type, String name) {
+        try {
+            return Optional.of(type.getMethod(name));
+        } catch (NoSuchMethodException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Object> call(Method getter, Object target) {
+        try {
+            return Optional.ofNullable(getter.invoke(target));
+        } catch (IllegalAccessException e) {
+            return Optional.empty();
+        } catch (InvocationTargetException e) {
+            throw new IllegalStateException(getter.getName() + " of the pool has failed: " + e.getCause(), e);
+        }
+    }
+}

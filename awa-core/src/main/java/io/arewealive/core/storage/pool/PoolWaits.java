@@ -1,0 +1,85 @@
+package io.arewealive.core.storage.pool;
+
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.status.Problem;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+
+/** Reports that AWA waits for the application's pool, which the state machine cannot tell from a database that is down. Thread-safe. */
+final class PoolWaits {
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+
+    /** Slightly less than what pauses leader tasks with the default profile. */
+    private static final long SLOW_NANOS = Duration.ofMillis(750).toNanos();
+
+    private static final long SHOWN_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private final Threads threads;
+
+    // guarded by this
+    private final List<Wait> waits = new ArrayList<>();
+    private Optional<Wait> lastSlow = Optional.empty();
+    private long nextLogNanos;
+    private boolean hasTried;
+
+    private record Wait(long nanos, Supplier<Optional<Problem>> problem) {}
+
+    PoolWaits(Threads threads) {
+        this.threads = threads;
+        this.nextLogNanos = threads.nowNanos();
+    }
+
+    /** @param problem describes a long wait; empty if the pool is not its cause */
+    Connection borrow(DataSource source, Supplier<Optional<Problem>> problem) throws SQLException {
+        var wait = new Wait(threads.nowNanos(), problem);
+        boolean isFirst = began(wait);
+        try {
+            return source.getConnection();
+        } finally {
+            ended(wait, isFirst);
+        }
+    }
+
+    private synchronized boolean began(Wait wait) {
+        waits.add(wait);
+        return !hasTried;
+    }
+
+    /** The first request also starts the pool and loads the driver. */
+    private synchronized void ended(Wait wait, boolean isFirst) {
+        waits.remove(wait);
+        hasTried = true;
+        long now = threads.nowNanos();
+        Optional<Problem> problem = isFirst || now - wait.nanos() < SLOW_NANOS
+                ? Optional.empty()
+                : wait.problem().get();
+        if (problem.isPresent()) {
+            lastSlow = Optional.of(new Wait(now, () -> problem));
+            if (now - nextLogNanos >= 0) {
+                nextLogNanos = now + LOG_INTERVAL_NANOS;
+                LOG.warn(
+                        "node={} {}; {}",
+                        threads.node(),
+                        problem.get().message(),
+                        problem.get().remedy());
+            }
+        }
+    }
+
+    synchronized Optional<Problem> problem() {
+        long now = threads.nowNanos();
+        return waits.stream()
+                .filter(wait -> now - wait.nanos() >= SLOW_NANOS)
+                .findFirst()
+                .or(() -> lastSlow.filter(ended -> now - ended.nanos() < SHOWN_NANOS))
+                .flatMap(wait -> wait.problem().get());
+    }
+}

@@ -1,0 +1,282 @@
+package io.arewealive.core.storage.pool;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.testkit.Postgres;
+import io.arewealive.testkit.Processes;
+import io.arewealive.testkit.StartedDatabase;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@EnabledOnOs(OS.LINUX)
+class HostConnectionsIT {
+    @RegisterExtension
+    static final StartedDatabase<Postgres> DATABASE = new StartedDatabase<>(Postgres::start);
+
+    private static final Duration SHORT = Duration.ofMillis(200);
+    private static final Duration LONG = Duration.ofHours(1);
+    private static final String PID = "SELECT pg_backend_pid()";
+
+    private final String user = "u" + UUID.randomUUID().toString().substring(0, 8);
+    private final Threads threads = new Threads(user, System::nanoTime);
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final HikariDataSource pool = pool();
+    private volatile boolean isNeeded = true;
+
+    @BeforeEach
+    void createUser() throws SQLException {
+        administer("CREATE USER " + user + "; CREATE SCHEMA s" + user + " AUTHORIZATION " + user);
+    }
+
+    @AfterEach
+    void closeLeavesNothing() throws Exception {
+        for (AutoCloseable each : opened) {
+            each.close();
+        }
+        awaitSessions(0);
+        await(() -> Thread.getAllStackTraces().keySet().stream().noneMatch(threads::owns));
+    }
+
+    @Test
+    void usesSchemaAndInitialSqlOfThePool() throws SQLException {
+        pool.setSchema("s" + user);
+        pool.setConnectionInitSql("SET application_name = 'shop'");
+        exhaust(pool);
+        var connections = connections(pool, LONG);
+
+        assertEquals("s" + user, query(connections, "SELECT current_schema"));
+        assertEquals("shop", query(connections, "SHOW application_name"));
+    }
+
+    /** The pool reports only its own connections as leaks. */
+    @Test
+    void keepsNoConnectionOfThePool() throws SQLException {
+        query(connections(pool, LONG), PID);
+
+        awaitSessions(2);
+        assertEquals(0, pool.getHikariPoolMXBean().getActiveConnections());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void renewsWithTheCurrentCredentials(boolean hasProvider) throws SQLException {
+        var provided = new AtomicReference<>(user);
+        if (hasProvider) {
+            pool.setCredentialsProvider(() -> Credentials.of(provided.get(), ""));
+        }
+        exhaust(pool);
+        var connections = connections(pool, SHORT);
+        assertEquals(user, query(connections, "SELECT current_user"));
+
+        Consumer<String> rotation = hasProvider ? provided::set : pool::setUsername;
+        rotation.accept("awa");
+
+        await(() -> query(connections, "SELECT current_user").equals("awa"));
+        awaitSessions(1);
+    }
+
+    @Test
+    void leavesFormerPrimaryThatOnlyAnswersReads() throws SQLException {
+        exhaust(pool);
+        var connections = connections(pool, LONG);
+        String write = "CREATE TABLE s" + user + ".t (id INT)";
+        query(connections, "SET default_transaction_read_only = on");
+
+        assertThrows(SQLException.class, () -> query(connections, write));
+
+        query(connections, write);
+    }
+
+    @Test
+    @Tag("long")
+    void leavesServerThatNoLongerAnswers() throws SQLException {
+        exhaust(pool);
+        var connections = connections(pool, LONG);
+        String former = query(connections, PID);
+        assertTrue(Processes.signal(Long.parseLong(former), "STOP"));
+        opened.push(() -> Processes.signal(Long.parseLong(former), "CONT"));
+
+        await(() -> !query(connections, PID).equals(former));
+    }
+
+    @Test
+    void yieldsItsConnectionIfTheServerHasNoneToSpare() throws SQLException {
+        Connection held = exhaust(pool);
+        var connections = connections(pool, SHORT);
+        query(connections, PID);
+        held.close();
+
+        administer("ALTER USER " + user + " CONNECTION LIMIT 1");
+
+        String pooled = query(Connections.borrowedFrom(pool), PID);
+        await(() -> query(connections, PID).equals(pooled));
+        awaitSessions(1);
+        exhaust(pool);
+        assertTrue(problemOfWait(connections).contains("too many connections"));
+    }
+
+    @Test
+    void observerHasItsOwnOnlyWhileThePoolIsExhausted() throws SQLException {
+        isNeeded = false;
+        var connections = connections(pool, SHORT);
+        String pooled = query(connections, PID);
+
+        Connection held = exhaust(pool);
+        assertNotEquals(pooled, query(connections, PID));
+        held.close();
+
+        await(() -> query(connections, PID).equals(pooled));
+        awaitSessions(1);
+    }
+
+    @Test
+    void copiesWhatWrapperSetsOnEachConnection() throws SQLException {
+        pool.setUsername("awa");
+        var connections = connections(wrapper(() -> pool, true, "SET search_path = a, b; SET ROLE " + user), LONG);
+        query(connections, PID);
+
+        exhaust(pool);
+
+        assertEquals("a, b", query(connections, "SHOW search_path"));
+        assertEquals(user, query(connections, "SELECT current_user"));
+    }
+
+    @Test
+    void followsWrapperToAnotherPool() throws SQLException {
+        var target = new AtomicReference<>(pool);
+        var connections = connections(wrapper(target::get, true, PID), LONG);
+        query(connections, PID);
+        awaitSessions(2);
+
+        target.set(pool());
+        target.get().setSchema("s" + user);
+
+        assertEquals("s" + user, query(connections, "SELECT current_schema"));
+        exhaust(target.get());
+        assertEquals("s" + user, query(connections, "SELECT current_schema"));
+    }
+
+    @Test
+    void namesDataSourceThatHidesItsPool() throws SQLException {
+        DataSource opaque = wrapper(() -> pool, false, PID);
+        exhaust(pool);
+
+        assertTrue(problemOfWait(connections(opaque, LONG))
+                .contains(opaque.getClass().getName()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jdbc:sqlite::memory:", "jdbc:h2:mem:"})
+    void waitsForTheOnlyConnectionOfPrivateDatabase(String url) throws SQLException {
+        pool.setJdbcUrl(url);
+        exhaust(pool);
+
+        assertTrue(problemOfWait(connections(pool, LONG)).contains(pool.getPoolName()));
+    }
+
+    private String problemOfWait(HostConnections connections) {
+        var request = new FutureTask<>(() -> query(connections, "SELECT 1"));
+        threads.single("request", request).start();
+        opened.push(() -> request.cancel(true));
+        await(() -> connections.problem().isPresent());
+        return connections.problem().orElseThrow().message();
+    }
+
+    private static DataSource wrapper(Supplier<HikariDataSource> target, boolean unwraps, String sql) {
+        return (DataSource) Proxy.newProxyInstance(
+                HostConnectionsIT.class.getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (self, method, arguments) -> {
+                    Object result = method.invoke(target.get(), arguments);
+                    if (result instanceof Connection connection) {
+                        firstValue(connection, sql);
+                    }
+                    return method.getName().equals("isWrapperFor") ? unwraps : result;
+                });
+    }
+
+    private HikariDataSource pool() {
+        var created = new HikariDataSource();
+        created.setJdbcUrl(DATABASE.server().url());
+        created.setUsername(user);
+        created.setMaximumPoolSize(1);
+        opened.push(created);
+        return created;
+    }
+
+    private Connection exhaust(DataSource source) throws SQLException {
+        Connection held = source.getConnection();
+        opened.push(held);
+        return held;
+    }
+
+    private HostConnections connections(DataSource source, Duration lifetime) {
+        var connections = new HostConnections(
+                threads,
+                source,
+                new HostConnections.Options(true, lifetime, "discovery", () -> isNeeded, text -> text));
+        opened.push(connections);
+        return connections;
+    }
+
+    private void awaitSessions(int count) {
+        await(() -> administer("SELECT COUNT(*) FROM pg_stat_activity WHERE usename = '" + user + "'")
+                .equals(Integer.toString(count)));
+    }
+
+    private static void await(Callable<Boolean> condition) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(20))
+                .ignoreExceptionsInstanceOf(SQLException.class)
+                .until(condition);
+    }
+
+    private static String administer(String sql) throws SQLException {
+        try (Connection connection =
+                DriverManager.getConnection(DATABASE.server().url(), "awa", "")) {
+            return firstValue(connection, sql);
+        }
+    }
+
+    private static String query(Connections connections, String sql) throws SQLException {
+        return connections.use(connection -> firstValue(connection.jdbc(), sql));
+    }
+
+    private static String firstValue(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return statement.execute(sql) && statement.getResultSet().next()
+                    ? statement.getResultSet().getString(1)
+                    : "";
+        }
+    }
+}
