@@ -166,7 +166,11 @@ public enum ProblemCode {
     /** Leader tasks have failed on a node, which is offered fewer of them. */
     LEADER_TASK_FAILED,
     /** This node waits for a connection of the application's pool. */
-    POOL_EXHAUSTED;
+    POOL_EXHAUSTED,
+    /** The discovery table has no primary key, as in the middle of a restore. */
+    TABLE_KEY_MISSING,
+    /** The discovery table has several rows for one key. */
+    TABLE_DUPLICATES;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

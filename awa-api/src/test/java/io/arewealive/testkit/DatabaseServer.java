@@ -46,6 +46,16 @@ public abstract class DatabaseServer implements AutoCloseable {
         stop();
     }
 
+    /** Runs a client program of this database, such as {@code pg_dump}, and fails unless it succeeds. */
+    public void client(String program, String... arguments) throws IOException {
+        throw new UnsupportedOperationException(program);
+    }
+
+    /** Returns the name of a file that client programs can write. */
+    public final String file(String name) {
+        return home.resolve(name).toString();
+    }
+
     abstract boolean isRunning();
 
     @Override

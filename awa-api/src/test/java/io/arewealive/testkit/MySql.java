@@ -127,6 +127,14 @@ public final class MySql extends DatabaseServer {
     }
 
     @Override
+    public void client(String program, String... arguments) throws IOException {
+        List<String> command = command(
+                "../bin/" + program, "--no-defaults", "--host=127.0.0.1", "--port=" + port, "--user=awa", "awa");
+        command.addAll(List.of(arguments));
+        run(command);
+    }
+
+    @Override
     public String url() {
         return "jdbc:" + driver + "://127.0.0.1:" + port + "/awa";
     }

@@ -96,6 +96,14 @@ public final class Postgres extends DatabaseServer {
     }
 
     @Override
+    public void client(String program, String... arguments) throws IOException {
+        List<String> command =
+                command(program, "--host=" + host, "--port=" + port, "--username=awa", "--dbname=postgres");
+        command.addAll(List.of(arguments));
+        run(command);
+    }
+
+    @Override
     public String url() {
         return "jdbc:postgresql://" + host + ":" + port + "/postgres";
     }

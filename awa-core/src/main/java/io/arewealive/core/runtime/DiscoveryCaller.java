@@ -11,6 +11,7 @@ import io.arewealive.core.consensus.discovery.LogRequest;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.storage.database.UnsafeTableException;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.node.NodeId;
 import io.arewealive.show.FailureText;
@@ -69,6 +70,8 @@ public final class DiscoveryCaller implements AutoCloseable {
     private DiscoveryAnswer answer(DiscoveryTable table, Effect.QueryDiscovery query) {
         try {
             return table.change(query.changes());
+        } catch (UnsafeTableException e) {
+            return new DiscoveryAnswer.Unsafe(e.problem("discovery"));
         } catch (SQLException | RuntimeException e) {
             return new DiscoveryAnswer.Failed(masking.apply(FailureText.firstLine(e)));
         }

@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.discovery;
 
+import io.arewealive.status.Problem;
 import java.util.List;
 
 /** The outcome of a request to the discovery table. */
@@ -19,4 +20,7 @@ public sealed interface DiscoveryAnswer {
 
     /** The outcome is unknown: the changes may have been made, or may still be made later. */
     record Failed(String reason) implements DiscoveryAnswer {}
+
+    /** Like {@link Failed}, because the table must not be used as it is. */
+    record Unsafe(Problem problem) implements DiscoveryAnswer {}
 }

@@ -19,6 +19,9 @@ public record DiscoveryRow(String key, long revision, String content) {
     /** The key of the row with the keys of the cluster. */
     public static final String KEYS = "keys";
 
+    /** Precedes the id of the cluster in the key of its tie-breaker. */
+    public static final String TIE_BREAKER_PREFIX = "tie-breaker/";
+
     private static final String FORMAT = "1";
 
     /** Returns the row with this key. */

@@ -26,7 +26,7 @@ public record InstanceEntry(
         /** The progress of a node without data. */
         public static final Progress NONE = new Progress(0, false, 0, 0);
 
-        private static final Comparator<Progress> ORDER = Comparator.comparingLong(Progress::epoch)
+        static final Comparator<Progress> ORDER = Comparator.comparingLong(Progress::epoch)
                 .thenComparing(Progress::member)
                 .thenComparingLong(Progress::commit)
                 .thenComparingLong(Progress::lastIndex);

@@ -51,6 +51,7 @@ public final class DiscoveryTable {
     private final Connections database;
     private final String cluster;
     private final boolean createsTable;
+    private final Uniqueness uniqueness;
 
     /** Creates a table that borrows a connection for each call. */
     public DiscoveryTable(DataSource database, String cluster, boolean createsTable) {
@@ -62,16 +63,17 @@ public final class DiscoveryTable {
         this.createsTable = createsTable;
         this.database = database;
         this.cluster = cluster;
+        this.uniqueness = new Uniqueness(cluster);
     }
 
     /** Returns all rows. */
     public List<DiscoveryRow> list() throws SQLException {
-        return database.use(this::list);
+        return change(List.of()).rows();
     }
 
     /** Returns whether the connections are marked as read-only. */
     public boolean isReadOnly() throws SQLException {
-        return database.use(connection -> connection.jdbc().isReadOnly());
+        return use(connection -> connection.jdbc().isReadOnly());
     }
 
     /** Returns all rows, after a write that is rolled back because its second change matches no row. */
@@ -100,13 +102,29 @@ public final class DiscoveryTable {
 
     /** Makes all changes or none, and then reads all rows. */
     public DiscoveryAnswer.Listed change(List<RowChange> changes) throws SQLException {
-        return database.use(connection ->
-                new DiscoveryAnswer.Listed(changes.isEmpty() || apply(connection, changes), list(connection)));
+        return use(connection -> {
+            if (changes.isEmpty()) {
+                List<DiscoveryRow> rows = list(connection); // creates the table, and reports duplicates first
+                uniqueness.requireKey(connection, changes);
+                return new DiscoveryAnswer.Listed(true, rows);
+            }
+            uniqueness.requireKey(connection, changes);
+            return new DiscoveryAnswer.Listed(apply(connection, changes), list(connection));
+        });
     }
 
     /** Accesses the log. Each statement commits by itself. */
     public LogAnswer execute(LogRequest request) throws SQLException {
-        return database.use(connection -> execute(connection, request));
+        return use(connection -> execute(connection, request));
+    }
+
+    private <T> T use(Connections.Work<T> work) throws SQLException {
+        try {
+            return database.use(work);
+        } catch (SQLException | RuntimeException e) {
+            uniqueness.doubt();
+            throw e;
+        }
     }
 
     private LogAnswer execute(LimitedConnection connection, LogRequest request) throws SQLException {
@@ -116,13 +134,16 @@ public final class DiscoveryTable {
             return new LogAnswer.Blocks(blocks.read(read.last()));
         }
         if (request instanceof LogRequest.Discard discard) {
+            uniqueness.requireKey(connection, List.of());
             return new LogAnswer.Done(blocks.discard(discard.firstNeeded()));
         }
         LogWrite write = ((LogRequest.Write) request).write();
         DiscoveryRow head = LogCodec.rowOf(write.head());
+        List<RowChange> changes = List.of(RowChange.put(write.expectedRevision(), head));
+        uniqueness.requireKey(connection, changes);
         blocks.insert(write.blocks());
-        return new LogAnswer.Done(apply(connection, List.of(RowChange.put(write.expectedRevision(), head)))
-                || select(connection).contains(head));
+        return new LogAnswer.Done(
+                apply(connection, changes) || select(connection).contains(head));
     }
 
     private List<DiscoveryRow> list(LimitedConnection connection) throws SQLException {
@@ -172,6 +193,7 @@ public final class DiscoveryTable {
                     "it has " + MAX_ROWS + " or more rows of the cluster " + cluster + "; delete those of former nodes",
                     DATA_ERROR);
         }
+        uniqueness.rejectDuplicates(connection, rows);
         return rows;
     }
 
@@ -187,6 +209,9 @@ public final class DiscoveryTable {
                 applied = applied && apply(connection, change);
             }
             connection.endTransaction(applied);
+            if (!applied) {
+                uniqueness.doubt();
+            }
             return applied;
         } catch (SQLException e) {
             if (!SqlConflicts.isConflict(e)) {

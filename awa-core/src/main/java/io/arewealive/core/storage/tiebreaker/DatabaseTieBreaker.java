@@ -3,11 +3,16 @@ package io.arewealive.core.storage.tiebreaker;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.TableQuery;
+import io.arewealive.core.storage.database.UniqueKey;
+import io.arewealive.core.storage.database.UnsafeTableException;
 import io.arewealive.core.storage.pool.Connections;
 import io.arewealive.kv.Reading;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -20,6 +25,7 @@ final class DatabaseTieBreaker implements TieBreaker {
 
     private static final String CREATE_TABLE = "CREATE TABLE awa_witness (cluster_id VARCHAR(36) NOT NULL PRIMARY KEY,"
             + " place_mark NUMERIC(19) NOT NULL, record_number NUMERIC(18) NOT NULL, content VARCHAR(400) NOT NULL)";
+    private static final UniqueKey KEY = new UniqueKey("awa_witness", List.of("cluster_id"));
     private static final String READ =
             "SELECT place_mark, record_number, content FROM awa_witness WHERE cluster_id = ?";
     private static final String INSERT =
@@ -50,6 +56,7 @@ final class DatabaseTieBreaker implements TieBreaker {
     private Reading readOrMark(LimitedConnection connection, UUID clusterId) throws SQLException {
         Optional<Reading> found = find(connection, clusterId);
         if (found.isEmpty()) {
+            KEY.require(connection);
             try (PreparedStatement insert = connection.prepare(INSERT)) {
                 insert.setString(1, clusterId.toString());
                 insert.setLong(2, TieBreaker.newMark());
@@ -73,6 +80,14 @@ final class DatabaseTieBreaker implements TieBreaker {
             select.setString(1, clusterId.toString());
             try (ResultSet rows = select.executeQuery()) {
                 Optional<Reading> found = rows.next() ? Optional.of(reading(rows)) : Optional.empty();
+                if (found.isPresent() && rows.next()) {
+                    throw new UnsafeTableException(
+                            ProblemCode.TABLE_DUPLICATES,
+                            Severity.CRITICAL,
+                            "the table awa_witness has several rows for the cluster " + clusterId,
+                            "keep only one with the greatest record_number; then "
+                                    + KEY.repair(connection.product(), ""));
+                }
                 connection.endTransaction(true); // otherwise the next read would see the same data again
                 return found;
             }

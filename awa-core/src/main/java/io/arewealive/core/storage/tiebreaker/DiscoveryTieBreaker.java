@@ -38,7 +38,7 @@ record DiscoveryTieBreaker(DiscoveryTable table) implements TieBreaker {
     }
 
     private static String keyOf(UUID clusterId) {
-        return "tie-breaker/" + clusterId;
+        return DiscoveryRow.TIE_BREAKER_PREFIX + clusterId;
     }
 
     @Override

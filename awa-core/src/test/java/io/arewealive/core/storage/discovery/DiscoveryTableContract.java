@@ -16,6 +16,7 @@ import io.arewealive.core.consensus.raft.LogBlock;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.LogWrite;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
+import io.arewealive.core.storage.database.UnsafeTableException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,23 @@ abstract class DiscoveryTableContract {
                 .getMessage();
 
         assertTrue(refusal.endsWith(DiscoveryTable.CREATE_TABLE), refusal);
+    }
+
+    @Test
+    void insertsNothingUntilTheTableHasUniqueIndex() throws SQLException {
+        DiscoveryTable table = table();
+        table.list();
+        execute(
+                "DROP TABLE awa_discovery",
+                DiscoveryTable.CREATE_TABLE.replaceFirst(", PRIMARY KEY.*", ")"),
+                "CREATE INDEX plain ON awa_discovery (entry_key)");
+        try {
+            assertThrows(UnsafeTableException.class, () -> table.change(List.of(put("a", 0, 1))));
+        } finally {
+            execute("CREATE UNIQUE INDEX instead ON awa_discovery (entry_key, cluster_name)");
+        }
+
+        assertTrue(table.change(List.of(put("a", 0, 1))).applied());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.storage.database.UnsafeTableException;
 import io.arewealive.testkit.DatabaseServer;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -56,6 +57,22 @@ abstract class ServerTieBreakerContract extends TieBreakerContract {
             assertEquals(
                     Optional.of(record(1, Optional.empty())),
                     tieBreaker.read(cluster).record());
+        }
+    }
+
+    @Test
+    void neitherInsertsWithoutKeyNorChoosesAmongDuplicates() throws Exception {
+        UUID cluster = new UUID(7, 7);
+        try (TieBreaker tieBreaker = open();
+                var connection = DriverManager.getConnection(server().url(), "awa", "");
+                Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "CREATE TABLE awa_witness (cluster_id VARCHAR(36), place_mark NUMERIC(19), record_number NUMERIC(18), content VARCHAR(400))");
+            assertThrows(UnsafeTableException.class, () -> tieBreaker.read(cluster));
+
+            statement.execute(
+                    "INSERT INTO awa_witness VALUES ('" + cluster + "', 2, 0, '-'), ('" + cluster + "', 3, 0, '-')");
+            assertThrows(UnsafeTableException.class, () -> tieBreaker.read(cluster));
         }
     }
 

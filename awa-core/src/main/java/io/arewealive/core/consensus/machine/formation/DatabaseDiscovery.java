@@ -56,6 +56,7 @@ public final class DatabaseDiscovery implements MachinePart {
     private Optional<ClusterEntry> claimed = Optional.empty();
     private Optional<RecoveredState> claimedLog = Optional.empty();
     private Optional<String> failure = Optional.empty();
+    private Optional<Problem> unsafeTable = Optional.empty();
     private Optional<FormationRules.Obstacle> obstacle = Optional.empty();
     private long lastRequest;
     private long nextNanos;
@@ -64,7 +65,7 @@ public final class DatabaseDiscovery implements MachinePart {
     private boolean isRegistered;
     private boolean isForming;
     private long runningVoters;
-    private boolean isFailureLogged;
+    private Optional<ProblemCode> loggedFailure = Optional.empty();
 
     private record Request(long number, long sentNanos, boolean writes) {}
 
@@ -229,6 +230,9 @@ public final class DatabaseDiscovery implements MachinePart {
         }
         if (answer instanceof DiscoveryAnswer.Listed listed) {
             listed(request.get(), listed);
+        } else if (answer instanceof DiscoveryAnswer.Unsafe unsafe) {
+            failed(unsafe.problem().message());
+            unsafeTable = Optional.of(unsafe.problem());
         } else {
             failed(((DiscoveryAnswer.Failed) answer).reason());
         }
@@ -276,6 +280,7 @@ public final class DatabaseDiscovery implements MachinePart {
         selfFencing.renewed(request.sentNanos(), view);
         if (failure.isPresent()) {
             failure = Optional.empty();
+            unsafeTable = Optional.empty();
 
             context.changes().changedNow();
         }
@@ -294,19 +299,20 @@ public final class DatabaseDiscovery implements MachinePart {
             context.changes().changedNow();
         }
         failure = Optional.of(reason);
+        unsafeTable = Optional.empty();
         pending = Optional.empty();
         view.readFailed();
         nextNanos = context.nanos() + 2 * POLL_NANOS;
     }
 
     private Optional<Problem> failureProblem() {
-        return failure.or(context.discovery()::logFailure).map(this::unavailable);
+        return unsafeTable.or(() -> failure.or(context.discovery()::logFailure).map(this::unavailable));
     }
 
     private void logFailure() {
         Optional<Problem> problem = failureProblem();
-        if (problem.isPresent() != isFailureLogged) {
-            isFailureLogged = problem.isPresent();
+        if (!problem.map(Problem::code).equals(loggedFailure)) {
+            loggedFailure = problem.map(Problem::code);
             problem.ifPresentOrElse(
                     this::log,
                     () -> context.emit(new Effect.LogLine(Severity.INFO, "the table awa_discovery can be used again")));

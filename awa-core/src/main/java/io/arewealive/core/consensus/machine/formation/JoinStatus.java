@@ -71,16 +71,20 @@ public final class JoinStatus {
         }
     }
 
-    /** Returns why this node has not joined yet; afterwards, any problem of the discovery table. */
+    /** Returns why this node has not joined yet; afterwards, or if it is critical, a problem of the discovery table. */
     public Optional<Problem> problem() {
+        Optional<Problem> discovery = discoveryProblem.get();
         return isWaiting()
+                        && discovery
+                                .filter(each -> each.severity() == Severity.CRITICAL)
+                                .isEmpty()
                 ? Optional.of(new Problem(
                         ProblemCode.NOT_JOINED,
                         Severity.WARNING,
                         context.setup().self().name(),
                         "this node has not joined a cluster yet: " + reason(),
                         remedy()))
-                : discoveryProblem.get();
+                : discovery;
     }
 
     /** Returns whether this node is waiting to join. A node that was refused is not; its refusal is reported elsewhere. */

@@ -1,0 +1,96 @@
+package io.arewealive.core.storage.database;
+
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The primary key of a table. A restore of PostgreSQL adds it only after the rows, and fails if AWA has inserted the same keys by then.
+ *
+ * @param columns its columns. Any unique index with the last one suffices
+ */
+public record UniqueKey(String table, List<String> columns) {
+    private static final String UNDEFINED_TABLE = "42P01";
+
+    /** Unlike the metadata of JDBC, this follows the search path. */
+    private static final String IN_POSTGRESQL = """
+            SELECT 1 FROM pg_class t WHERE t.oid = CAST(CAST(? AS text) AS regclass) AND t.relkind = 'r' AND NOT EXISTS (
+            SELECT 1 FROM pg_index i JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey)
+            WHERE i.indrelid = t.oid AND i.indisunique AND i.indisvalid AND a.attname = ?)""";
+
+    /** Fails if the key is known to be missing. Metadata that cannot be read, or that describes no table, proves nothing. */
+    public void require(LimitedConnection connection) throws SQLException {
+        if (isMissing(connection)) {
+            throw new UnsafeTableException(
+                    ProblemCode.TABLE_KEY_MISSING,
+                    Severity.WARNING,
+                    "the table " + table + " has no primary key, so it is not used",
+                    "wait if a restore is running; otherwise " + repair(connection.product(), ""));
+        }
+    }
+
+    /**
+     * Returns the remedy that ends with the SQL to add the key.
+     *
+     * @param deletions statements that have to run first
+     */
+    public String repair(DatabaseProduct product, String deletions) {
+        String add = "ALTER TABLE " + table + " ADD PRIMARY KEY (" + String.join(", ", columns) + ")";
+        return product == DatabaseProduct.POSTGRESQL
+                ? "run: " + deletions + "DELETE FROM " + table + " a USING " + table
+                        + " b WHERE a = b AND a.ctid < b.ctid; " + add
+                : "keep only one of any rows that are equal in all columns, and run: " + deletions + add;
+    }
+
+    private boolean isMissing(LimitedConnection connection) throws SQLException {
+        String column = columns.get(columns.size() - 1);
+        try {
+            if (connection.product() != DatabaseProduct.POSTGRESQL) {
+                return isMissingInMetadata(connection.jdbc(), column);
+            }
+            try (PreparedStatement select = connection.prepare(IN_POSTGRESQL)) {
+                select.setString(1, table);
+                select.setString(2, column);
+                try (ResultSet found = select.executeQuery()) {
+                    return found.next();
+                }
+            }
+        } catch (SQLException | RuntimeException | AbstractMethodError e) {
+            if (e instanceof SQLException failure && UNDEFINED_TABLE.equals(failure.getSQLState())) {
+                throw failure; // the next statement might find the table that a restore has just created
+            }
+            connection.endTransaction(false);
+            return false;
+        }
+    }
+
+    private boolean isMissingInMetadata(Connection connection, String column) throws SQLException {
+        DatabaseMetaData metadata = connection.getMetaData();
+        String name = metadata.storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : table;
+        String catalog = connection.getCatalog();
+        String schema = connection.getSchema();
+        return !contains(metadata.getPrimaryKeys(catalog, schema, name), "COLUMN_NAME", column)
+                && !contains(metadata.getIndexInfo(catalog, schema, name, true, true), "COLUMN_NAME", column)
+                && contains(
+                        metadata.getTables(catalog, schema, name, new String[] {"TABLE", "BASE TABLE"}),
+                        "TABLE_NAME",
+                        name);
+    }
+
+    private static boolean contains(ResultSet rows, String label, String value) throws SQLException {
+        try (rows) {
+            while (rows.next()) {
+                if (value.equalsIgnoreCase(rows.getString(label))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+}
