@@ -8,17 +8,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.MySql;
 import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -87,6 +93,87 @@ class DatabaseRestoreIT {
         server.client("psql", "--command=" + problem.remedy().split("run: ", -1)[1]);
 
         assertSuccessorHasTheData(application, List.of(awa));
+    }
+
+    @Test
+    void namesTheRecipeWhenTheTableVanishes() throws Exception {
+        Awa awa = startAndDump();
+
+        application.execute(DROP_SCHEMA);
+
+        application.awaitWarning("pg_restore --clean --if-exists -1, or set awa.discovery.create-table=false");
+        write(awa, LATER);
+        server.client("pg_restore", "--clean", "--if-exists", "-1", dump);
+        assertEquals(1000, application.count("orders"));
+        assertSuccessorHasTheData(application, List.of(awa));
+    }
+
+    @Test
+    void restoresDroppedSchemaInOneTransaction() throws Exception {
+        followsRecipeForPostgres(1, "-Fc", true, "pg_restore -1 DUMP");
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({
+        "3, -Fc, true, pg_restore -1 DUMP",
+        "1, -Fc, false, pg_restore --clean DUMP",
+        "3, -Fc, false, pg_restore --clean DUMP",
+        "1, -Fp, true, psql --set=ON_ERROR_STOP=1 --file=DUMP",
+        "3, --clean, false, psql --set=ON_ERROR_STOP=1 --file=DUMP"
+    })
+    void followsRecipeForPostgres(int instances, String format, boolean dropsSchema, String restore) throws Exception {
+        List<Awa> nodes = startAsInRecipe(application, instances);
+        server.client("pg_dump", format, "--file=" + dump);
+        write(nodes.get(0), LATER);
+        if (dropsSchema) {
+            application.execute(DROP_SCHEMA);
+            application.awaitWarning("AWA waits for its restore");
+        }
+
+        String[] words = restore.replace("DUMP", dump).split(" ", -1);
+        server.client(words[0], Arrays.copyOfRange(words, 1, words.length));
+
+        assertEquals(1000, application.count("orders"));
+        assertSuccessorHasTheData(application, nodes);
+    }
+
+    /** Instances can refill the table between its creation and its rows, because it has its key from the beginning. */
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({"1, false", "3, false", "1, true"})
+    void followsRecipeForMariaDb(int instances, boolean isRefilledFirst) throws Exception {
+        try (MySql mariaDb = MySql.mariaDb().orElseGet(() -> Assumptions.abort("MariaDB is not installed"));
+                var shop = new ApplicationFixture(mariaDb)) {
+            List<Awa> nodes = startAsInRecipe(shop, instances);
+            String file = mariaDb.file("orders.sql");
+            mariaDb.client(
+                    "mariadb-dump",
+                    "--single-transaction",
+                    "--insert-ignore",
+                    "--no-create-info=" + isRefilledFirst,
+                    "--result-file=" + file);
+            if (isRefilledFirst) {
+                shop.execute("TRUNCATE TABLE awa_discovery");
+            }
+            write(nodes.get(0), LATER);
+
+            mariaDb.client("mariadb", "--abort-source-on-error", "--execute=source " + file);
+
+            assertSuccessorHasTheData(shop, nodes);
+        }
+    }
+
+    private static List<Awa> startAsInRecipe(ApplicationFixture application, int instances) throws SQLException {
+        new DiscoveryTable(application.pool(1), "orders", true).list();
+        List<Awa> nodes = IntStream.range(0, instances)
+                .mapToObj(number -> application.start(instance("web-" + number)
+                        .database(application.pool(2))
+                        .set("awa.discovery.create-table", "false")))
+                .toList();
+        awaitHealthy(nodes);
+        write(nodes.get(0), "before");
+        return nodes;
     }
 
     private Awa startAndDump() throws IOException {

@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.discovery;
 
+import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -43,6 +45,7 @@ public final class DiscoveryTable {
     private static final String UPDATE = "UPDATE awa_discovery SET revision = ?, content = ?" + IF_UNCHANGED;
     private static final String DELETE = "DELETE FROM awa_discovery" + IF_UNCHANGED;
 
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final int MAX_ROWS = 20_000;
 
     /** An SQL state that does not suggest a missing table. */
@@ -52,6 +55,7 @@ public final class DiscoveryTable {
     private final String cluster;
     private final boolean createsTable;
     private final Uniqueness uniqueness;
+    private final AtomicBoolean wasPresent = new AtomicBoolean();
 
     /** Creates a table that borrows a connection for each call. */
     public DiscoveryTable(DataSource database, String cluster, boolean createsTable) {
@@ -148,7 +152,7 @@ public final class DiscoveryTable {
 
     private List<DiscoveryRow> list(LimitedConnection connection) throws SQLException {
         connection.setAutoCommit(true);
-        TableQuery<List<DiscoveryRow>> query = () -> select(connection);
+        TableQuery<List<DiscoveryRow>> query = () -> selectOrReportLoss(connection);
         try {
             return createsTable ? query.runOrCreate(connection.jdbc(), "CREATE TABLE " + DEFINITION) : query.run();
         } catch (SQLException e) {
@@ -157,8 +161,27 @@ public final class DiscoveryTable {
             }
             String reason = createsTable
                     ? e.getMessage()
-                    : FailureText.firstLine(e) + "; with awa.discovery.create-table=false, create it yourself";
+                    : FailureText.firstLine(e)
+                            + "; with awa.discovery.create-table=false, wait for its restore, or create it yourself";
             throw new SQLException(reason + ": " + CREATE_TABLE, e.getSQLState(), e.getErrorCode(), e);
+        }
+    }
+
+    private List<DiscoveryRow> selectOrReportLoss(LimitedConnection connection) throws SQLException {
+        try {
+            List<DiscoveryRow> rows = select(connection);
+            wasPresent.set(true);
+            return rows;
+        } catch (SQLException e) {
+            if (TableQuery.mayBeMissing(e) && !SqlConflicts.isConflict(e) && wasPresent.getAndSet(false)) {
+                LOG.warn(
+                        "cluster={} the table awa_discovery has vanished, or may no longer be read; {} (see \"Dump and restore\" in discovery.md)",
+                        cluster,
+                        createsTable
+                                ? "AWA creates it again, which makes a restore fail: restore with pg_restore --clean --if-exists -1, or set awa.discovery.create-table=false beforehand"
+                                : "AWA waits for its restore, because awa.discovery.create-table=false");
+            }
+            throw e;
         }
     }
 
