@@ -9,6 +9,7 @@ import io.arewealive.core.consensus.discovery.LogCodec;
 import io.arewealive.core.consensus.discovery.LogRequest;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.raft.LogWrite;
+import io.arewealive.core.storage.database.DatabaseProduct;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.TableQuery;
 import io.arewealive.core.storage.pool.Connections;
@@ -29,13 +30,6 @@ import javax.sql.DataSource;
  * The rows of one cluster in the table {@code awa_discovery}. Thread-safe.
  */
 public final class DiscoveryTable {
-    /** Only MySQL and MariaDB read the comment. They would otherwise ignore the case of names. */
-    private static final String DEFINITION =
-            "awa_discovery (cluster_name VARCHAR(128) /*! COLLATE utf8mb4_bin */ NOT NULL, entry_key VARCHAR(64) NOT NULL,"
-                    + " revision NUMERIC(18) NOT NULL, content VARCHAR(4000) NOT NULL, PRIMARY KEY (cluster_name, entry_key))";
-
-    /** The statement for operators. */
-    static final String CREATE_TABLE = "CREATE TABLE IF NOT EXISTS " + DEFINITION;
 
     private static final String SELECT =
             "SELECT entry_key, revision, content, cluster_name FROM awa_discovery WHERE cluster_name = ?";
@@ -152,9 +146,10 @@ public final class DiscoveryTable {
 
     private List<DiscoveryRow> list(LimitedConnection connection) throws SQLException {
         connection.setAutoCommit(true);
+        var sql = new DiscoverySql(connection.product());
         TableQuery<List<DiscoveryRow>> query = () -> selectOrReportLoss(connection);
         try {
-            return createsTable ? query.runOrCreate(connection.jdbc(), "CREATE TABLE " + DEFINITION) : query.run();
+            return createsTable ? query.runOrCreate(connection.jdbc(), sql.createTable()) : query.run();
         } catch (SQLException e) {
             if (!TableQuery.mayBeMissing(e) && Stream.of(e.getSuppressed()).noneMatch(SQLException.class::isInstance)) {
                 throw e;
@@ -163,7 +158,7 @@ public final class DiscoveryTable {
                     ? e.getMessage()
                     : FailureText.firstLine(e)
                             + "; with awa.discovery.create-table=false, wait for its restore, or create it yourself";
-            throw new SQLException(reason + ": " + CREATE_TABLE, e.getSQLState(), e.getErrorCode(), e);
+            throw new SQLException(reason + ": " + sql.createTableForOperators(), e.getSQLState(), e.getErrorCode(), e);
         }
     }
 
@@ -186,12 +181,12 @@ public final class DiscoveryTable {
     }
 
     /** The cluster that came first continues in a table that ignores the case of names. */
-    private void rejectNamesake(String key, String name) throws SQLException {
+    private void rejectNamesake(DatabaseProduct product, String key, String name) throws SQLException {
         if (key.equals(ClusterEntry.KEY) || key.equals(DiscoveryRow.KEYS)) {
             throw new SQLException(
                     "it does not tell the cluster " + cluster + " from " + name
-                            + "; use that spelling for the same cluster, or separate the two, in MySQL with:"
-                            + " ALTER TABLE awa_discovery MODIFY cluster_name VARCHAR(128) COLLATE utf8mb4_bin NOT NULL",
+                            + "; use that spelling for the same cluster, or separate the two, "
+                            + new DiscoverySql(product).separateNames(),
                     DATA_ERROR);
         }
     }
@@ -206,7 +201,7 @@ public final class DiscoveryTable {
                     if (cluster.equals(result.getString(4))) {
                         rows.add(new DiscoveryRow(result.getString(1), result.getLong(2), result.getString(3)));
                     } else {
-                        rejectNamesake(result.getString(1), result.getString(4));
+                        rejectNamesake(connection.product(), result.getString(1), result.getString(4));
                     }
                 }
             }

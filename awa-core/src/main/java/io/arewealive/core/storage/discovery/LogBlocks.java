@@ -8,7 +8,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +26,6 @@ record LogBlocks(LimitedConnection connection, String cluster) {
     private static final int ROWS_PER_INSERT = 64;
     private static final int ROWS_PER_QUERY = 1_000;
 
-    private static final String INSERT =
-            "INSERT INTO awa_discovery (cluster_name, entry_key, revision, content) VALUES ";
     private static final String BEFORE = " FROM awa_discovery WHERE cluster_name = ? AND entry_key < ?";
 
     /** Inserts the blocks, unless an earlier attempt has. */
@@ -41,23 +38,14 @@ record LogBlocks(LimitedConnection connection, String cluster) {
                 rows.add(new DiscoveryRow(keyOf(key, from / ROW_CHARACTERS), key.revision(), part));
             }
         });
-        // Before version 23, Oracle accepts only one row of values.
-        int step = rows.size() > 1
-                        && connection
-                                .jdbc()
-                                .getMetaData()
-                                .getDatabaseProductName()
-                                .startsWith("Oracle")
-                ? 1
-                : ROWS_PER_INSERT;
-        for (int from = 0; from < rows.size(); from += step) {
-            insert(rows.subList(from, Math.min(rows.size(), from + step)));
+        for (int from = 0; from < rows.size(); from += ROWS_PER_INSERT) {
+            insert(rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT)));
         }
     }
 
     private void insert(List<DiscoveryRow> rows) throws SQLException {
         try (PreparedStatement insert =
-                connection.prepare(INSERT + String.join(", ", Collections.nCopies(rows.size(), "(?, ?, ?, ?)")))) {
+                connection.prepare(new DiscoverySql(connection.product()).insert(rows.size()))) {
             int index = 0;
             for (DiscoveryRow row : rows) {
                 insert.setString(++index, name());

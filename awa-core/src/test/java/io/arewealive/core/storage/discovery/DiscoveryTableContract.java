@@ -16,6 +16,7 @@ import io.arewealive.core.consensus.raft.LogBlock;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.LogWrite;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
+import io.arewealive.core.storage.database.DatabaseProduct;
 import io.arewealive.core.storage.database.UnsafeTableException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
@@ -39,6 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the discovery table in every database. */
 abstract class DiscoveryTableContract {
+    static final String CREATE_TABLE = new DiscoverySql(DatabaseProduct.OTHER).createTableForOperators();
+
     private final String cluster = UUID.randomUUID().toString();
 
     /** Returns the database for a user; {@code awa} is its administrator. */
@@ -87,7 +90,7 @@ abstract class DiscoveryTableContract {
         String refusal = assertThrows(SQLException.class, new DiscoveryTable(database("awa"), cluster, false)::list)
                 .getMessage();
 
-        assertTrue(refusal.endsWith(DiscoveryTable.CREATE_TABLE), refusal);
+        assertTrue(refusal.endsWith(CREATE_TABLE), refusal);
     }
 
     @Test
@@ -96,7 +99,7 @@ abstract class DiscoveryTableContract {
         table.list();
         execute(
                 "DROP TABLE awa_discovery",
-                DiscoveryTable.CREATE_TABLE.replaceFirst(", PRIMARY KEY.*", ")"),
+                CREATE_TABLE.replaceFirst(", PRIMARY KEY.*", ")"),
                 "CREATE INDEX plain ON awa_discovery (entry_key)");
         try {
             assertThrows(UnsafeTableException.class, () -> table.change(List.of(put("a", 0, 1))));
@@ -181,14 +184,14 @@ abstract class DiscoveryTableContract {
                 refusal.matches(
                         "(?i)it can neither be read \\(.*awa_discovery.*\\) nor created \\(.+\\); create it .*"),
                 refusal);
-        assertTrue(refusal.endsWith(DiscoveryTable.CREATE_TABLE), refusal);
+        assertTrue(refusal.endsWith(CREATE_TABLE), refusal);
         execute(sql);
         execute(sql);
 
         DiscoveryRow row = table.findOrInsert("a", () -> "first");
         assertTrue(table.change(List.of(RowChange.delete(row), put("b", 0, 1))).applied());
         assertTrue(table.change(List.of(put("b", 1, 2))).applied());
-        assertEquals(DiscoveryTable.CREATE_TABLE.replace(" ", ""), sql[0].replaceAll("\\s", ""));
+        assertEquals(CREATE_TABLE.replace(" ", ""), sql[0].replaceAll("\\s", ""));
     }
 
     @ParameterizedTest
@@ -213,7 +216,7 @@ abstract class DiscoveryTableContract {
         }
     }
 
-    private static <T> T proxy(Class<T> type, java.lang.reflect.InvocationHandler handler) {
+    static <T> T proxy(Class<T> type, java.lang.reflect.InvocationHandler handler) {
         return type.cast(java.lang.reflect.Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
                     try {

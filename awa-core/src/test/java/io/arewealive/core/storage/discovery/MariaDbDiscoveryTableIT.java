@@ -34,7 +34,7 @@ class MariaDbDiscoveryTableIT extends DiscoveryTableContract {
 
     @Test
     void refusesSecondSpellingUntilAnEarlierTableIsAltered() throws SQLException {
-        execute("DROP TABLE IF EXISTS awa_discovery", DiscoveryTable.CREATE_TABLE.replaceFirst("/\\*.*\\*/", ""));
+        execute("DROP TABLE IF EXISTS awa_discovery", CREATE_TABLE.replaceFirst("/\\*.*\\*/", ""));
         new DiscoveryTable(database("awa"), "orders", true).findOrInsert("cluster", () -> "first");
         var second = new DiscoveryTable(database("awa"), "Orders", true);
 

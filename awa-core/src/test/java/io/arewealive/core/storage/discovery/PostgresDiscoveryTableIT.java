@@ -33,7 +33,7 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
     @Test
     void worksIfTheMetadataCannotBeRead() throws SQLException {
         execute(
-                DiscoveryTable.CREATE_TABLE,
+                CREATE_TABLE,
                 "CREATE USER blind; GRANT ALL ON awa_discovery TO blind; REVOKE SELECT ON pg_index FROM PUBLIC");
 
         assertEquals(
