@@ -130,7 +130,8 @@ public final class Quorum {
     }
 
     private String remedy() {
-        return (context.raft().membership().usesDatabase() ? "Start what is missing" : "Start them")
-                + " or repair the network";
+        return context.raft().membership().usesDatabase()
+                ? "Start what is missing or check the database, its connection pool and the network"
+                : "Start them or repair the network";
     }
 }
