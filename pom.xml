@@ -739,16 +739,6 @@
                   <exclude>io.arewealive.snmp.mib</exclude>
                   <exclude>io.arewealive.snmp.trap</exclude>
                   <exclude>io.arewealive.snmp.tree</exclude>
-                  <!-- These have default values, which japicmp does not see. -->
-                  <exclude>io.arewealive.spring.WhileLeader#balancingGroup()</exclude>
-                  <exclude>io.arewealive.spring.ClusterScheduled#lease()</exclude>
-                  <exclude>io.arewealive.spring.ClusterScheduled#fixedRate()</exclude>
-                  <exclude>io.arewealive.spring.ClusterScheduled#fixedDelay()</exclude>
-                  <exclude>io.arewealive.spring.ClusterScheduled#retries()</exclude>
-                  <exclude>io.arewealive.spring.ClusterScheduled#retryDelay()</exclude>
-                  <exclude>io.arewealive.spring.ClusterScheduled#rerunIfLost()</exclude>
-                  <exclude>io.arewealive.spring.ClusterScheduled#timeLimit()</exclude>
-                  <exclude>io.arewealive.spring.ClusterScheduled#skipMissed()</exclude>
                 </excludes>
                 <!-- Supertypes from libraries. -->
                 <ignoreMissingClasses>true</ignoreMissingClasses>

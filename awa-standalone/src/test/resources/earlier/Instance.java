@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.hsqldb.jdbc.JDBCDataSource;
 
-/** Instance NAME PORT: an instance whose discovery table and data are in the working directory. Prints its token and a stored value. */
+/** Instance NAME PORT: an instance whose discovery table and data are in the working directory. Prints its token and what was stored. */
 public final class Instance {
 
     private Instance() {}
@@ -39,6 +39,12 @@ public final class Instance {
             if (awa.keyValue().get("written-by") instanceof Reading.Found<Optional<KvEntry>> found) {
                 System.out.println("value " + found.value().map(entry -> entry.value().text()).orElse("none"));
             }
+            awa.failover().schedule("nightly", Schedule.every(Duration.ofDays(1)), due -> {});
+            while (awa.status().jobs().stream().filter(job -> job.nodes().contains(arguments[0])).count() < 2) {
+                Thread.sleep(50);
+            }
+            awa.status().jobs().forEach(job -> System.out.println("job " + job.name() + " " + job.state()));
+            awa.jobs().pause("nightly").orElseThrow();
             awa.keyValue().set("written-by", KvValue.of(arguments[0])).orElseThrow();
             try (var connection = database.getConnection()) {
                 connection.createStatement().execute("SHUTDOWN");

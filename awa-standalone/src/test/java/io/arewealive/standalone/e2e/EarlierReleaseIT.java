@@ -30,7 +30,7 @@ class EarlierReleaseIT {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12"})
     void opensDataDirectoryOfEarlierRelease(String release) throws Exception {
         try (Box box = new Box(home, "db-1")) {
             unpack(release, "data.zip", box.data());
@@ -52,7 +52,7 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12"})
     void restoresBackupOfEarlierRelease(String release) throws Exception {
         try (Box box = new Box(home, "db-1")) {
             Path backup = box.directory().resolve("orders.backup");
@@ -70,7 +70,7 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12"})
     void acceptsSettingsOfEarlierRelease(String release) throws Exception {
         Path file = Files.write(home.resolve("all.properties"), stored(release, "settings.properties"));
 
@@ -81,13 +81,13 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12"})
     void runsProgramCompiledWithEarlierRelease(String release) throws Exception {
         assertHas(run(release, "Program", Integer.toString(Ports.free())), "all as before");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "protocol-8")
+    @ValueSource(strings = {"protocol-8", "protocol-12"})
     void runsPackageAndServesClientOfEarlierRelease(String release) throws Exception {
         String port = Integer.toString(Ports.free());
         try (Box box = new Box(home, "db-1")) {
@@ -107,9 +107,14 @@ class EarlierReleaseIT {
         }
     }
 
-    /** The first instance returns with its data directory. The second one has only the table. */
+    /** The first instance returns with its data directory. The second one has only the table, which holds the log from protocol 12 on. */
     @ParameterizedTest
-    @CsvSource({"protocol-8, web-1, web-1", "protocol-8, web-2, none"})
+    @CsvSource({
+        "protocol-8, web-1, web-1",
+        "protocol-8, web-2, none",
+        "protocol-12, web-1, web-1",
+        "protocol-12, web-2, web-1"
+    })
     void continuesWithDiscoveryTableOfEarlierRelease(String release, String instance, String value) throws Exception {
         unpack(release, "instance.zip", home);
         long formerToken = token(Files.readString(home.resolve("output")));
@@ -117,6 +122,9 @@ class EarlierReleaseIT {
         Box.Result ran = run(release, "Instance", instance, Integer.toString(Ports.free()));
 
         assertHas(ran, "value " + value);
+        if (!release.equals("protocol-8")) {
+            assertHas(ran, "job nightly PAUSED");
+        }
         assertTrue(token(ran.out()) > formerToken, ran::toString);
     }
 

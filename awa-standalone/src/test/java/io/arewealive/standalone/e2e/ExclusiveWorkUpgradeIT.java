@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.JavaDatabase;
 import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;
@@ -14,19 +15,22 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Upgrades three nodes one after the other, from the last release without presences of packages and leases of runs. */
+/** Upgrades three nodes one after the other, from the last release without presences of packages and leases of runs, and from the previous one. */
 @Tag("long")
 @Timeout(900)
+@ParameterizedClass
+@ValueSource(strings = {"bd1f8b54", "bd9d5501"})
 class ExclusiveWorkUpgradeIT {
-    private static final String COMMIT = "bd1f8b54";
 
     /** Each run takes longer than the interval, so one is almost always in progress. A lock of the kernel shows an overlap. */
     private static final String JOB = """
@@ -38,8 +42,17 @@ class ExclusiveWorkUpgradeIT {
             class Job {
                 public static void main(String... args) throws Exception {
                     var out = new PrintStream(new FileOutputStream("runs", true), true);
-                    try (Awa awa = Awa.builder().name(args[0]).set("awa.node.port", args[1]).set("awa.store", "none")
-                            .bootstrap(args[2].split(",")).start()) {
+                    var builder = Awa.builder().name(args[0]).set("awa.node.port", args[1]).set("awa.store", "none");
+                    if (args[2].startsWith("jdbc:")) {
+                        var database = new org.hsqldb.jdbc.JDBCDataSource();
+                        database.setUrl(args[2]);
+                        database.setUser("awa");
+                        database.setPassword("");
+                        builder.database(database).inMemory();
+                    } else {
+                        builder.bootstrap(args[2].split(","));
+                    }
+                    try (Awa awa = builder.start()) {
                         awa.failover().schedule("job", Schedule.every(Duration.ofSeconds(1)), due -> {
                             try (var file = new FileOutputStream("lock")) {
                                 out.print((file.getChannel().tryLock() == null ? "overlap " : "run ") + due + "\\n");
@@ -61,12 +74,17 @@ class ExclusiveWorkUpgradeIT {
 
     private static EarlierRelease earlier;
 
+    @Parameter
+    String commit;
+
     @TempDir
     private Path home;
 
-    @BeforeAll
-    static void build() throws Exception {
-        earlier = EarlierRelease.build(COMMIT, releases);
+    private final List<Integer> ports = Stream.generate(Ports::free).limit(3).toList();
+
+    @BeforeParameterizedClassInvocation
+    static void build(String commit) throws Exception {
+        earlier = EarlierRelease.build(commit, releases.resolve(commit));
     }
 
     /** Each server runs the package when it ends, and the package moves between the versions in both directions. */
@@ -113,19 +131,30 @@ class ExclusiveWorkUpgradeIT {
 
     @Test
     void jobNeitherRunsTwiceNorIsLost() throws Exception {
+        upgradeJob(ports.stream().map(each -> "127.0.0.1:" + each).collect(Collectors.joining(",")));
+    }
+
+    @Test
+    void jobInDatabaseNeitherRunsTwiceNorIsLost() throws Exception {
+        try (var database = JavaDatabase.hsqldb().orElseThrow()) {
+            upgradeJob(database.url());
+        }
+    }
+
+    /** @param peers the addresses of the instances, or the URL of their database */
+    private void upgradeJob(String peers) throws Exception {
         Files.writeString(home.resolve("Job.java"), JOB);
         Files.writeString(home.resolve("runs"), "");
-        List<Integer> ports = Stream.generate(Ports::free).limit(3).toList();
         List<Process> processes = new ArrayList<>();
         try {
             for (int port : ports) {
-                processes.add(startJob(earlier.classPath(), port, ports));
+                processes.add(startJob(earlier.classPath(), port, peers));
             }
             for (int i = 0; i < ports.size(); i++) {
                 awaitRuns(processes.size());
                 processes.get(i).getOutputStream().close();
                 assertTrue(processes.get(i).waitFor(1, TimeUnit.MINUTES));
-                processes.add(startJob(System.getProperty("java.class.path"), ports.get(i), ports));
+                processes.add(startJob(System.getProperty("java.class.path"), ports.get(i), peers));
             }
             awaitRuns(processes.size());
 
@@ -151,13 +180,13 @@ class ExclusiveWorkUpgradeIT {
                 .toList();
     }
 
-    private Process startJob(String classPath, int port, List<Integer> ports) throws IOException {
+    private Process startJob(String classPath, int port, String peers) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(LoopbackOnly.javaOptions());
         command.addAll(List.of(
                 "-XX:TieredStopAtLevel=1", "-cp", classPath, "Job.java", "web-" + port, Integer.toString(port)));
-        command.add(ports.stream().map(each -> "127.0.0.1:" + each).collect(Collectors.joining(",")));
+        command.add(peers);
         return new ProcessBuilder(command)
                 .directory(home.toFile())
                 .redirectErrorStream(true)

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,10 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 @Timeout(900)
+@ParameterizedClass
+@ValueSource(strings = {RollingUpgradeIT.PROTOCOL_2, "bd9d5501"})
 class RollingUpgradeIT {
 
-    /** The release with protocol 2. */
-    private static final String COMMIT = "527a4fb7";
+    static final String PROTOCOL_2 = "527a4fb7";
 
     private static final int NODES = 3;
     private static final int WRITES_BETWEEN = 20;
@@ -39,15 +42,18 @@ class RollingUpgradeIT {
 
     private static EarlierRelease earlier;
 
+    @Parameter
+    String commit;
+
     @TempDir
     private Path home;
 
     private final List<Box> boxes = new ArrayList<>();
     private int written;
 
-    @BeforeAll
-    static void build() throws Exception {
-        earlier = EarlierRelease.build(COMMIT, releases);
+    @BeforeParameterizedClassInvocation
+    static void build(String commit) throws Exception {
+        earlier = EarlierRelease.build(commit, releases.resolve(commit));
     }
 
     /** After the installation of a new version, its commands meet the server that has not been restarted yet. */
@@ -68,6 +74,9 @@ class RollingUpgradeIT {
             assertDone(box.awa("package", "delete", "disk"));
             disk.awaitState(box, "");
 
+            if (!commit.equals(PROTOCOL_2)) {
+                return;
+            }
             for (Box.Result refused : List.of(box.awa("keys", "renew"), box.awa("join-token", "create"))) {
                 assertEquals(1, refused.code(), refused::toString);
                 assertTrue(refused.err().contains("the server on db-1 is too old for"), refused::toString);
