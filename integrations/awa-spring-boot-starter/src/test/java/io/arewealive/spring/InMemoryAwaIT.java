@@ -77,7 +77,7 @@ class InMemoryAwaIT {
 
         assertEquals(List.of("import begins", "report 2026-01-01T02:00:00Z", "poll", "import ends"), work.log());
         assertEquals("UNKNOWN", health.health().getStatus().getCode());
-        assertEquals(0, registry.get("awa.quorum").gauge().value());
+        awaiting().until(() -> registry.get("awa.quorum").gauge().value() == 0); // gauges share a recent status
         assertEquals(
                 1, registry.get("awa.problem").tag("code", "no-quorum").gauge().value());
     }
