@@ -56,8 +56,16 @@ record HikariPool(Class<?> type, Object config, Object pool) {
     }
 
     boolean isExhausted() {
-        return count("getActiveConnections")
-                >= (int) get(type, config, "getMaximumPoolSize").orElse(Integer.MAX_VALUE);
+        return count("getActiveConnections") >= maxSize();
+    }
+
+    /** Returns whether the application waits for a connection that the pool has yet to open. */
+    boolean needsToGrow() {
+        return count("getThreadsAwaitingConnection") > 0 && count("getTotalConnections") < maxSize();
+    }
+
+    private int maxSize() {
+        return (int) get(type, config, "getMaximumPoolSize").orElse(Integer.MAX_VALUE);
     }
 
     /** Opens a connection as the pool would now, but outside of it. */

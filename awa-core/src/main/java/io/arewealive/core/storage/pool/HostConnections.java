@@ -88,7 +88,7 @@ public final class HostConnections implements Connections, AutoCloseable {
         boolean poolWouldWait = !from.pool().hasIdleConnection();
         try {
             Optional<LimitedConnection> own = from.own().take(poolWouldWait);
-            Optional<SQLException> down = from.own().failure().filter(OwnConnection::isUnreachable);
+            Optional<SQLException> down = from.own().outage();
             if (own.isEmpty() && poolWouldWait && down.isPresent() && wantsOwn(from.pool())) {
                 // Waiting in the queue of the pool would outlast the return of the database.
                 throw new SQLException(down.get().getMessage(), down.get().getSQLState(), down.get());
@@ -146,8 +146,8 @@ public final class HostConnections implements Connections, AutoCloseable {
             if (!isClosed && !pool.equals(derived.map(Derived::pool))) {
                 derived.ifPresent(former -> former.own().close());
                 session = Optional.empty();
-                derived = pool.map(
-                        each -> new Derived(each, new OwnConnection(threads, () -> open(each), options.lifetime())));
+                derived = pool.map(each -> new Derived(
+                        each, new OwnConnection(threads, () -> open(each), each::needsToGrow, options.lifetime())));
             }
             return derived;
         }

@@ -3,7 +3,6 @@ package io.arewealive.core.storage.pool;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.LoginLimits;
 import io.arewealive.core.storage.database.LimitedConnection;
-import io.arewealive.show.FailureText;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,12 +20,17 @@ final class OwnConnection implements AutoCloseable {
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(200);
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
     private static final int REFUSALS_PER_LIFETIME = 3;
+    private static final long MIN_RENEWAL_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** The class of SQL states for a wrong user or password. */
+    private static final String INVALID_AUTHORIZATION = "28";
 
     /** The SQL states of a server that is down or starting, unlike one that refuses a login. */
     private static final Set<String> UNREACHABLE = Set.of("08000", "08001", "08006", "08S01", "57P03");
 
     private final Threads threads;
-    private final Opener opener;
+    private final Logins logins;
+    private final BooleanSupplier poolNeedsToGrow;
     private final Duration lifetime;
 
     // guarded by this
@@ -37,6 +41,8 @@ final class OwnConnection implements AutoCloseable {
     private boolean isOpening;
     private boolean isDemanded;
     private boolean isClosed;
+    private boolean hasConnected;
+    private long attemptNanos;
 
     /** When the connection was last taken or released, or its opening began. */
     private long changedNanos;
@@ -45,15 +51,22 @@ final class OwnConnection implements AutoCloseable {
         LimitedConnection open() throws SQLException;
     }
 
-    OwnConnection(Threads threads, Opener opener, Duration lifetime) {
+    OwnConnection(Threads threads, Opener opener, BooleanSupplier poolNeedsToGrow, Duration lifetime) {
         this.threads = threads;
-        this.opener = opener;
+        this.logins = new Logins(threads, opener);
+        this.poolNeedsToGrow = poolNeedsToGrow;
         this.lifetime = lifetime;
     }
 
-    /** Has the connection opened, or renewed once more. */
+    /** Has the connection opened, or renewed once more. An early renewal shows whether it keeps the pool from growing. */
     synchronized void demand() {
         isDemanded = true;
+        if (current.isPresent()
+                && threads.nowNanos() - attemptNanos > MIN_RENEWAL_NANOS
+                && poolNeedsToGrow.getAsBoolean()) {
+            isOpening = true;
+            notifyAll();
+        }
         if (thread.filter(Thread::isAlive).isEmpty() && !isClosed) {
             var started = threads.single("awa-connection-" + threads.node(), this::keepOpen);
             try {
@@ -117,7 +130,15 @@ final class OwnConnection implements AutoCloseable {
         return failure.filter(any -> current.isEmpty());
     }
 
-    static boolean isUnreachable(SQLException e) {
+    /** Returns why the database counts as down: it cannot be reached, or a lost connection is not replaced yet. */
+    synchronized Optional<SQLException> outage() {
+        if (hasConnected && isOpening && current.isEmpty() && failure.isEmpty()) {
+            return Optional.of(Logins.unanswered());
+        }
+        return failure().filter(OwnConnection::isUnreachable);
+    }
+
+    private static boolean isUnreachable(SQLException e) {
         return UNREACHABLE.contains(String.valueOf(e.getSQLState()));
     }
 
@@ -131,30 +152,37 @@ final class OwnConnection implements AutoCloseable {
     /** Returns the time until the next attempt. */
     private Duration open() {
         try {
-            opened(Optional.of(opener.open()), Optional.empty()).ifPresent(LimitedConnection::discard);
+            opened(Optional.of(logins.open()), Optional.empty()).ifPresent(LimitedConnection::discard);
             return lifetime;
-        } catch (SQLException | RuntimeException | LinkageError e) {
-            SQLException cause = e instanceof SQLException sql ? sql : new SQLException(FailureText.of(e), e);
+        } catch (SQLException cause) {
             if (isUnreachable(cause)) {
-                return keepFormer(cause);
+                return keepFormer(cause, RECONNECT_PAUSE);
             }
-            // If the server has no connection to spare, the application needs the former one.
+            Duration pause = lifetime.dividedBy(REFUSALS_PER_LIFETIME);
+            if (String.valueOf(cause.getSQLState()).startsWith(INVALID_AUTHORIZATION)
+                    || !poolNeedsToGrow.getAsBoolean()) {
+                return keepFormer(cause, pause);
+            }
+            // The server has no connection to spare, and the application needs this one.
             opened(Optional.empty(), Optional.of(cause)).ifPresent(LimitedConnection::discard);
-            return lifetime.dividedBy(REFUSALS_PER_LIFETIME);
+            return pause;
         }
     }
 
-    private synchronized Duration keepFormer(SQLException cause) {
+    private synchronized Duration keepFormer(SQLException cause, Duration pause) {
+        attemptNanos = threads.nowNanos();
         failure = Optional.of(cause);
         isOpening = false;
         notifyAll();
-        return current.isPresent() ? lifetime : RECONNECT_PAUSE;
+        return current.isPresent() ? lifetime : pause;
     }
 
     /** Returns the connection to close. */
     private synchronized Optional<LimitedConnection> opened(
             Optional<LimitedConnection> next, Optional<SQLException> cause) {
         failure = cause;
+        hasConnected |= next.isPresent();
+        attemptNanos = threads.nowNanos();
         isOpening = false;
         return isClosed ? next : replace(next);
     }

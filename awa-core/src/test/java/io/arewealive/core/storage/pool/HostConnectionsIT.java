@@ -22,6 +22,9 @@ import java.util.Deque;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -129,19 +132,69 @@ class HostConnectionsIT {
     }
 
     @Test
-    void yieldsItsConnectionIfTheServerHasNoneToSpare() throws SQLException {
-        Connection held = exhaust(pool);
-        var connections = connections(pool, SHORT);
-        query(connections, PID);
-        held.close();
-
-        administer("ALTER USER " + user + " CONNECTION LIMIT 1");
-
-        String pooled = query(Connections.borrowedFrom(pool), PID);
-        await(() -> query(connections, PID).equals(pooled));
-        awaitSessions(1);
+    void yieldsItsConnectionIfThePoolCannotGrowBesideIt() throws SQLException {
+        administer("ALTER USER " + user + " CONNECTION LIMIT 2");
+        pool.setMaximumPoolSize(2);
+        pool.setConnectionTimeout(LONG.toMillis());
+        var connections = connections(pool, LONG);
+        pool.setMinimumIdle(0);
         exhaust(pool);
+        query(connections, PID);
+
+        var second = new FutureTask<>(() -> pool.getConnection());
+        threads.single("application", second).start();
+        var requests = new FutureTask<>(() -> {
+            while (!second.isDone()) {
+                query(connections, PID);
+            }
+            return true;
+        });
+        threads.single("requests", requests).start();
+        opened.push(() -> requests.cancel(true));
+        opened.push(() -> second.cancel(true));
+
+        await(second::isDone);
         assertTrue(problemOfWait(connections).contains("too many connections"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NOLOGIN", "CONNECTION LIMIT 2"})
+    void keepsItsConnectionIfARenewalIsRefused(String restriction) throws SQLException {
+        var logins = new AtomicInteger();
+        pool.setCredentialsProvider(() -> {
+            logins.incrementAndGet();
+            return Credentials.of(user, "");
+        });
+        exhaust(pool);
+        var connections = connections(pool, Duration.ofSeconds(1));
+        query(connections, PID);
+
+        administer("ALTER USER " + user + " " + restriction);
+        int before = logins.get();
+
+        await(() -> query(connections, "SELECT current_user").equals(user) && logins.get() > before + 2);
+    }
+
+    @Test
+    void triesAgainIfALoginHangsAndDoesNotWaitForThePoolMeanwhile() throws SQLException {
+        var hangs = new AtomicBoolean();
+        var end = new Semaphore(0);
+        opened.push(end::release);
+        pool.setCredentialsProvider(() -> {
+            if (hangs.getAndSet(false)) {
+                end.acquireUninterruptibly();
+            }
+            return Credentials.of(user, "");
+        });
+        pool.setConnectionTimeout(LONG.toMillis());
+        exhaust(pool);
+        var connections = connections(pool, LONG);
+        String former = query(connections, PID);
+
+        hangs.set(true);
+        administer("SELECT pg_terminate_backend(" + former + ")");
+
+        await(() -> !query(connections, PID).equals(former));
     }
 
     @Test
