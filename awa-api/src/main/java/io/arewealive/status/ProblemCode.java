@@ -161,7 +161,7 @@ public enum ProblemCode {
     HANDLER_FAILED,
     /** An action on a service or machine has failed, or its outcome is unknown. */
     ACTION_FAILED,
-    /** The handover of a leadership has waited for a minute, because a task does not end. */
+    /** A leader task has not ended a minute after its interruption. */
     LEADER_TASK_NOT_STOPPED,
     /** Leader tasks have failed on a node, which is offered fewer of them. */
     LEADER_TASK_FAILED,

@@ -160,7 +160,7 @@ final class Controllers {
     List<Problem> problems() {
         return Stream.concat(
                         packages.stream().flatMap(each -> each.problems().stream()),
-                        leaderships.driverProblems().stream())
+                        leaderships.localProblems().stream())
                 .toList();
     }
 

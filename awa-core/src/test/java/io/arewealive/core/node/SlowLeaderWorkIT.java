@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.Awa;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.failover.Leadership;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -150,6 +153,25 @@ class SlowLeaderWorkIT {
 
             awaiting().until(isStillInterrupted::isDone);
             assertTrue(isStillInterrupted.join());
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void taskThatOutlastsItsLeaseIsAWarning() {
+        var steps = new Phaser(2);
+        try (var instances = new Instances()) {
+            Awa awa = instances.join("stuck");
+            awa.leadership("import").whileLeader(token -> {
+                awa.keyValue().write(awa.keyValue().newCommandId(), new KvWrite.Revoke(token), Duration.ofMinutes(1));
+                steps.arriveAndAwaitAdvance();
+            });
+
+            awaiting()
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> awa.status().problems().stream()
+                            .anyMatch(problem -> problem.code() == ProblemCode.LEADER_TASK_NOT_STOPPED));
+            steps.forceTermination();
         }
     }
 }

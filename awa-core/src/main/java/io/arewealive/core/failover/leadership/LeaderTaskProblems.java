@@ -12,10 +12,12 @@ import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -55,6 +57,21 @@ public final class LeaderTaskProblems {
             }
         }
         return problems;
+    }
+
+    /** Returns the problem of a task that has outlasted its lease, which only its own node knows. */
+    static Optional<Problem> ofLocal(Participation part, RecordSnapshot records, String node) {
+        long token = part.stoppingFor(Duration.ofMinutes(1));
+        if (token == 0 || token == records.lease(LeadershipRecords.HOLDERS, part.name())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                ProblemCode.LEADER_TASK_NOT_STOPPED,
+                Severity.WARNING,
+                "leadership " + part.name(),
+                "a task or listener on " + node
+                        + " has not ended a minute after the leadership: that node cannot lead again, and another one may run the same task",
+                "wait, or take a thread dump and restart " + node));
     }
 
     private static Problem notStopped(String name, HeldLease held, Wording wording) {

@@ -350,9 +350,16 @@ public final class LeadershipController implements Failover, AutoCloseable {
         return leadershipStates;
     }
 
-    /** Returns the problems of the drivers that this node serves. */
-    public List<Problem> driverProblems() {
-        return drivers.problems();
+    /** Returns the problems of the drivers and leader tasks that only this node knows. */
+    public List<Problem> localProblems() {
+        List<Problem> problems = new ArrayList<>(drivers.problems());
+        RecordSnapshot records = context.records().snapshot();
+        for (Participation part : participations.values()) {
+            if (!isStoppedExternally(part.name())) {
+                LeaderTaskProblems.ofLocal(part, records, threads.node()).ifPresent(problems::add);
+            }
+        }
+        return problems;
     }
 
     /** Returns the status of the drivers that this node serves, sorted by name. */

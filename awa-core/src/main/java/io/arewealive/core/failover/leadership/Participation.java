@@ -48,8 +48,9 @@ public final class Participation implements Leadership {
 
     private boolean hasWork;
     private long currentToken;
-    private long endingToken;
+    private volatile long endingToken;
     private long closedNanos;
+    private volatile long lostNanos;
     private Optional<Duration> stopTimeout = Optional.empty();
     private Optional<LeaderRecord> holder = Optional.empty();
     private volatile boolean closed;
@@ -143,6 +144,12 @@ public final class Participation implements Leadership {
         return endingToken != 0;
     }
 
+    /** Returns the fencing token of a tenure whose tasks or listeners have been stopping for this long; otherwise 0. */
+    long stoppingFor(Duration time) {
+        long token = endingToken;
+        return token != 0 && nanos.getAsLong() - lostNanos >= time.toNanos() ? token : 0;
+    }
+
     /** Interrupts a listener of the application for which a closing node can wait no longer. */
     synchronized void interruptListener() {
         call.ifPresent(ListenerCall::interrupt);
@@ -154,6 +161,7 @@ public final class Participation implements Leadership {
         synchronized (this) {
             currentToken = 0;
             holder = Optional.empty();
+            lostNanos = nanos.getAsLong();
             endingToken = token;
             // The notification thread may be blocked by another listener.
             working.forEach(listener -> announce(listener, 0));
