@@ -172,7 +172,11 @@ class HostConnectionsIT {
         administer("ALTER USER " + user + " " + restriction);
         int before = logins.get();
 
-        await(() -> query(connections, "SELECT current_user").equals(user) && logins.get() > before + 2);
+        await(() -> !query(connections, PID).isEmpty() && logins.get() > before);
+        String kept = query(connections, PID);
+        int refused = logins.get();
+
+        await(() -> query(connections, PID).equals(kept) && logins.get() > refused + 1);
     }
 
     @Test
