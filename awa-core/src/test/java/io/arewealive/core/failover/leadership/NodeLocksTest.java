@@ -112,7 +112,7 @@ class NodeLocksTest {
         lock.closeAfter(Duration.ofSeconds(30));
         settleAfter(8);
 
-        assertEquals(22_000, store.leases(1).get(0).timeToLive().toMillis(), 200);
+        assertEquals(22, store.leases(1).get(0).timeToLive().toMillis() / 1_000.0, 0.2);
     }
 
     @Test
