@@ -191,6 +191,29 @@ class DatabaseQuorumTest {
         assertEquals(List.of(), status(4).problems());
     }
 
+    /** The successor may be in the node table before it decides on its predecessor. */
+    @ParameterizedTest
+    @CsvSource({"0, 1", "0, 2", "1, 1", "5, 1", "5, 3", "30, 1", "30, 2"})
+    void cleanStopOfTheOnlyInstanceIsNoLossHoweverSoonItsSuccessorJoins(int syncMillis, int successors) {
+        cluster.syncNanos = syncMillis * 1_000_000L;
+        int[] running = {1};
+        database.start(running);
+        for (int release = 1; release <= 8; release++) {
+            cluster.settle(LONG, running);
+            cluster.run(Duration.ofMillis(release * 40L));
+            cluster.stop(running);
+            running = IntStream.range(0, successors)
+                    .map(each -> cluster.hosts.size() + 1 + each)
+                    .toArray();
+            database.start(running);
+            cluster.settle(LONG, running);
+            int viewer = running[0];
+            cluster.runUntil(
+                    SOON, "only the successors", () -> status(viewer).nodes().size() == successors);
+            assertFalse(cluster.host(viewer).events.toString().contains("is offline"), cluster::describe);
+        }
+    }
+
     @Test
     void allVotersContinueWithoutTheDatabase() {
         form(3);

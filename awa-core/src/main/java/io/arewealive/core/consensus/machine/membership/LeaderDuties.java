@@ -57,6 +57,10 @@ public final class LeaderDuties implements MachinePart {
     private final Map<NodeId, Leave> leaving = new HashMap<>();
     private final Map<NodeId, Long> offlineSince = new HashMap<>();
     private final Map<NodeId, Long> silentSince = new HashMap<>();
+
+    /** The nodes in the log with which this leader has started. */
+    private final Set<NodeId> predecessors = new HashSet<>();
+
     private Optional<CommandId> pendingNoop = Optional.empty();
     private long nextNanos;
     private long leadingTerm = -1;
@@ -93,6 +97,7 @@ public final class LeaderDuties implements MachinePart {
         leadingTerm = -1;
         announcedTerm = -1;
         leaving.clear();
+        predecessors.clear();
         pendingCommands.clear();
         pendingStarts.clear();
     }
@@ -144,6 +149,7 @@ public final class LeaderDuties implements MachinePart {
     }
 
     public void tick() {
+        notePredecessors();
         if (nextNanos - context.nanos() > 0) {
             return;
         }
@@ -176,6 +182,20 @@ public final class LeaderDuties implements MachinePart {
         transferLeadership();
     }
 
+    /** Runs in every step, because this node may have joined before the duties are due again. */
+    private void notePredecessors() {
+        if (!context.isLeader()) {
+            predecessors.clear();
+        } else if (context.raft().membership().isOpen() && isTakingOver()) {
+            context.state().table().view().nodes().forEach(node -> predecessors.add(node.id()));
+        }
+    }
+
+    private boolean isTakingOver() {
+        return !context.isInTable()
+                || (!context.member().isCaughtUp() && context.discovery().hasLog());
+    }
+
     /** Returns whether an announced stop is long past, or the node has been started again and may vote. */
     private boolean isOver(NodeId node, Leave leave) {
         return context.nanos() - leave.sinceNanos() > LEAVING_NANOS
@@ -186,6 +206,9 @@ public final class LeaderDuties implements MachinePart {
     }
 
     private void updateNode(Node node) {
+        if (context.liveness().isOnline(node.id())) {
+            predecessors.remove(node.id());
+        }
         recordStart(node.id());
         if (pendingCommands.containsKey(node.id())) {
             return;
@@ -291,7 +314,7 @@ public final class LeaderDuties implements MachinePart {
         boolean isSuccessor = context.raft().membership().isOpen() && !context.isInTable();
         boolean isGone = context.raft().membership().usesDatabase()
                 && context.discovery().isGone(node.id());
-        if (isSuccessor
+        if (predecessors.contains(node.id())
                 && !isGone
                 && node.lifetime() == Lifetime.EPHEMERAL
                 && context.discovery().isUnregistered(node.id())) {
