@@ -1,11 +1,15 @@
 package io.arewealive;
 
 import io.arewealive.check.Checks;
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
 import io.arewealive.config.Settings;
+import io.arewealive.event.EventStream;
 import io.arewealive.event.Events;
 import io.arewealive.exec.Exec;
 import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Packages;
+import io.arewealive.internal.LossDismissal;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
@@ -50,6 +54,16 @@ public interface Cluster {
 
     /** Maintenance mode of nodes. */
     Maintenance maintenance();
+
+    /** Ends the current warnings about instances that have ended without leaving: {@code instance-lost} and {@code instances-crashing}. */
+    default Outcome dismissLostInstances() {
+        return dismissLostInstances(keyValue().newCommandId(), KeyValue.DEFAULT_TIMEOUT);
+    }
+
+    /** The same as {@link #dismissLostInstances()}, with an id under which the call can be repeated safely. */
+    default Outcome dismissLostInstances(CommandId commandId, Duration timeout) {
+        return keyValue().write(commandId, LossDismissal.upTo(events().last(EventStream.CLUSTER)), timeout);
+    }
 
     /** Failover packages. */
     default Packages packages() {

@@ -7,7 +7,7 @@ import io.arewealive.node.Lifetime;
 public enum Health {
     /** No problem. */
     OK,
-    /** A node is suspect, behind, has left or was never seen, an ephemeral node is offline, or there is another warning. */
+    /** A node is suspect, behind or was never seen, a permanent one has left, an ephemeral one is offline, or there is another warning. */
     WARNING,
     /** A permanent node is offline, there is no quorum, or there is another critical problem. */
     CRITICAL;
@@ -52,7 +52,8 @@ public enum Health {
         }
         return switch (node.state()) {
             case ONLINE -> node.lag().orElse(0) > 0 ? WARNING : OK;
-            case SUSPECT, LEFT, UNKNOWN -> WARNING;
+            case SUSPECT, UNKNOWN -> WARNING;
+            case LEFT -> node.lifetime() == Lifetime.PERMANENT ? WARNING : OK;
             case OFFLINE -> node.lifetime() == Lifetime.PERMANENT ? CRITICAL : WARNING;
         };
     }

@@ -170,7 +170,13 @@ public enum ProblemCode {
     /** The discovery table has no primary key, as in the middle of a restore. */
     TABLE_KEY_MISSING,
     /** The discovery table has several rows for one key. */
-    TABLE_DUPLICATES;
+    TABLE_DUPLICATES,
+    /** An ephemeral node has ended without leaving, and no replacement has joined. */
+    INSTANCE_LOST,
+    /** Ephemeral nodes keep ending without leaving, whether or not they are replaced. */
+    INSTANCES_CRASHING,
+    /** Fewer nodes are running than {@code awa.min-instances} requires. */
+    TOO_FEW_INSTANCES;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -41,7 +41,8 @@ class ReferencePagesTest {
             Map.entry(
                     "Node",
                     "node bind data first join bootstrap discovery datasource expected-instances tie-breaker store log config"),
-            Map.entry("Cluster", "cluster profile liveness lease voters notify kv changes events snapshot"),
+            Map.entry(
+                    "Cluster", "cluster profile liveness lease voters notify min-instances kv changes events snapshot"),
             Map.entry("Security", "security"),
             Map.entry("Backups", "backup"),
             Map.entry("Leaderships, hooks and packages", "master guard jobs hooks packages"),

@@ -24,6 +24,10 @@ public final class Remedies {
         return write("awa node delete " + name, "nodes().delete(…)");
     }
 
+    public static Remedy dismissLostInstances() {
+        return write("awa node dismiss", "dismissLostInstances()");
+    }
+
     public static Remedy addVoter() {
         return write("awa member add", "log().addVoter(…)");
     }

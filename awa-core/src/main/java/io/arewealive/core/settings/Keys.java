@@ -165,6 +165,13 @@ public final class Keys {
             .defaultsTo(ReplicatedSettings.NOTIFY_HOLD_DEFAULT)
             .asClusterWide();
 
+    static final KeySpec<Integer> MIN_INSTANCES = KeySpec.of(
+                    ReplicatedSettings.MIN_INSTANCES,
+                    ValueTypes.count(0, 10_000),
+                    "How many nodes must be running, not counting witnesses; fewer are a critical problem in the status, but stop no work.")
+            .defaultsTo(ReplicatedSettings.MIN_INSTANCES_DEFAULT)
+            .asClusterWide();
+
     static final KeySpec<Integer> EVENTS_QUEUE = KeySpec.of(
                     "awa.events.queue",
                     ValueTypes.count(16, 1_000_000),
@@ -250,6 +257,7 @@ public final class Keys {
                 SNAPSHOT_ENTRIES,
                 SNAPSHOT_BYTES,
                 NOTIFY_HOLD,
+                MIN_INSTANCES,
                 EVENTS_QUEUE,
                 GUARD,
                 MAX_RUNNING_JOBS,

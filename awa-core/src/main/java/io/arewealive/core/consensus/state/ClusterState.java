@@ -20,6 +20,7 @@ import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.kv.KvChange;
+import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeChange;
 import io.arewealive.node.NodeId;
@@ -45,6 +46,9 @@ import java.util.function.Supplier;
  * loop only.
  */
 public final class ClusterState {
+
+    /** The author of the commands that the leader submits by itself. */
+    public static final String OWN_AUTHOR = "cluster";
 
     private static final int FORMAT = 5;
     private static final int MAX_SETTINGS = 1_000;
@@ -282,7 +286,7 @@ public final class ClusterState {
                 return CommandResult.refused(refused.reason(), table.version(), refused.message());
             }
             ((NodeTableState.Result.Done) edited).changes().forEach(change -> {
-                addChangeEvent(change, gone);
+                addChangeEvent(change, gone, edit instanceof TableEdit.Announce || author().equals(OWN_AUTHOR));
                 if (change.action() == NodeChange.Action.DELETE) {
                     failureDecisions.forget(change.nodeId());
                     progress.remove(change.nodeId());
@@ -296,23 +300,41 @@ public final class ClusterState {
             return new Cause(envelope.id(), Instant.ofEpochMilli(timeMillis), author());
         }
 
-        private void addChangeEvent(NodeChange change, Optional<Node> before) {
+        private void addChangeEvent(NodeChange change, Optional<Node> before, boolean isAutomatic) {
             Node shown = change.data().or(() -> before).orElseThrow();
             String what = switch (change.action()) {
                 case CREATE -> shown.name() + " is in the table, at " + shown.address();
                 case UPDATE -> shown.name() + " changed, at " + shown.address();
                 case DELETE -> shown.name() + " is out of the table";
             };
+            Map<String, String> details = new TreeMap<>(Map.of(
+                    "version", Long.toString(change.version()),
+                    "action", change.action().name(),
+                    "node", change.nodeId().toString(),
+                    "author", change.author()));
+            if (shown.lifetime() == Lifetime.EPHEMERAL && shown.claimed()) {
+                details.putAll(turnover(change, isAutomatic));
+            }
             addEvent(
                     EventType.TABLE_CHANGE,
                     Severity.INFO,
                     shown.name(),
                     what + " (version " + change.version() + ", by " + change.author() + ")",
-                    Map.of(
-                            "version", Long.toString(change.version()),
-                            "action", change.action().name(),
-                            "node", change.nodeId().toString(),
-                            "author", change.author()));
+                    details);
+        }
+
+        private Map<String, String> turnover(NodeChange change, boolean isAutomatic) {
+            boolean isPlanned =
+                    !isAutomatic || failureDecisions.maintenances().isInMaintenance(change.nodeId(), timeMillis);
+            return switch (change.action()) {
+                case CREATE -> Turnover.details(Turnover.Kind.JOINED);
+                case UPDATE -> Map.of();
+                case DELETE ->
+                    nodeCondition(change.nodeId())
+                            .filter(last -> last.state() == NodeState.OFFLINE && !isPlanned)
+                            .map(Turnover::detailsOfLoss)
+                            .orElseGet(() -> Turnover.details(Turnover.Kind.LEFT));
+            };
         }
 
         /** Changes a setting and returns its previous value. */

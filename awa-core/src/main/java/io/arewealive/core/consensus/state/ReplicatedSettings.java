@@ -14,8 +14,10 @@ import java.util.TreeMap;
  * @param changesKept how many changes of the node table are stored
  * @param kvMaxBytes maximum size of the key-value store
  * @param notifyHold how long a node must be lost before this causes an alert
+ * @param minInstances how many nodes must be running
  */
-public record ReplicatedSettings(Map<String, String> values, int changesKept, long kvMaxBytes, Duration notifyHold) {
+public record ReplicatedSettings(
+        Map<String, String> values, int changesKept, long kvMaxBytes, Duration notifyHold, int minInstances) {
 
     public static final String CHANGES_KEEP = "awa.changes.keep";
     public static final String CHANGES_KEEP_DEFAULT = "10000";
@@ -23,6 +25,9 @@ public record ReplicatedSettings(Map<String, String> values, int changesKept, lo
     public static final String KV_BYTES_DEFAULT = "16MiB";
     public static final String NOTIFY_HOLD = "awa.notify.hold";
     public static final String NOTIFY_HOLD_DEFAULT = "5s";
+
+    public static final String MIN_INSTANCES = "awa.min-instances";
+    public static final String MIN_INSTANCES_DEFAULT = "0";
 
     public static final ReplicatedSettings DEFAULTS = of(Map.of());
 
@@ -32,7 +37,8 @@ public record ReplicatedSettings(Map<String, String> values, int changesKept, lo
                 Collections.unmodifiableMap(new TreeMap<>(texts)),
                 read(texts, CHANGES_KEEP, CHANGES_KEEP_DEFAULT, Integer::parseInt),
                 read(texts, KV_BYTES, KV_BYTES_DEFAULT, Units::size),
-                read(texts, NOTIFY_HOLD, NOTIFY_HOLD_DEFAULT, Units::duration));
+                read(texts, NOTIFY_HOLD, NOTIFY_HOLD_DEFAULT, Units::duration),
+                read(texts, MIN_INSTANCES, MIN_INSTANCES_DEFAULT, Integer::parseInt));
     }
 
     private static <T> T read(Map<String, String> texts, String key, String defaultValue, Reader<T> reader) {

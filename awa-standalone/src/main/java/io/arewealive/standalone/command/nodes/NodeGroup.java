@@ -40,7 +40,8 @@ public final class NodeGroup extends Group {
                 new ShowCommand(shell),
                 new AddCommand(shell),
                 new UpdateCommand(shell),
-                new DeleteCommand(shell));
+                new DeleteCommand(shell),
+                new DismissCommand(shell));
     }
 
     @Command(name = "list", description = "List all nodes of the table.")
@@ -200,5 +201,22 @@ public final class NodeGroup extends Group {
                     node.id().toString());
         }
         return columns;
+    }
+
+    @Command(name = "dismiss", description = "End the current warnings about lost instances.")
+    private static final class DismissCommand extends WriteCommand {
+        DismissCommand(Shell shell) {
+            super(shell);
+        }
+
+        @Override
+        protected Outcome edit(Server server, CommandId id, Duration timeout) {
+            return server.dismissLostInstances(id, timeout);
+        }
+
+        @Override
+        protected String numberName() {
+            return "revision";
+        }
     }
 }

@@ -11,10 +11,12 @@ import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftInput;
+import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.FencingTokens;
 import io.arewealive.core.consensus.state.NodeConditions.NodeCondition;
 import io.arewealive.core.consensus.state.NodeProgress;
+import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
@@ -32,7 +34,7 @@ import java.util.Set;
  */
 public final class LeaderDuties implements MachinePart {
 
-    static final String AUTHOR = "cluster";
+    static final String AUTHOR = ClusterState.OWN_AUTHOR;
 
     private static final long INTERVAL_NANOS = Duration.ofMillis(250).toNanos();
     private static final long VOTER_CHANGE_PAUSE_NANOS = Duration.ofMillis(300).toNanos();
@@ -324,7 +326,7 @@ public final class LeaderDuties implements MachinePart {
                         || isSilentTooLong(node.id())
                         || (isSuccessor
                                 && node.name().equals(context.setup().self().name()))
-                ? Optional.of(new Command.FailureDecision(node.id(), NodeState.OFFLINE, "not heard by the leader"))
+                ? Optional.of(new Command.FailureDecision(node.id(), NodeState.OFFLINE, OfflineReason.NOT_HEARD.text()))
                 : Optional.empty();
     }
 

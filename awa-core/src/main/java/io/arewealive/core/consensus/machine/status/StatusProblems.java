@@ -57,6 +57,7 @@ public final class StatusProblems {
     private final TwoNodeQuorum twoNodeQuorum;
     private final RedundancyReport redundancyReport;
     private final CapacityCheck capacityCheck;
+    private final InstanceProblems instanceProblems;
     private final Replication replication;
     private final KeyExpiry keyExpiry = new KeyExpiry();
 
@@ -81,6 +82,7 @@ public final class StatusProblems {
         this.twoNodeQuorum = twoNodeQuorum;
         this.redundancyReport = new RedundancyReport(context);
         this.capacityCheck = new CapacityCheck(context);
+        this.instanceProblems = new InstanceProblems(context);
     }
 
     public void keysExpireAt(Instant time) {
@@ -101,6 +103,7 @@ public final class StatusProblems {
         OverloadBackoff.problem(context).ifPresent(found::add);
         boolean isMismatched = ownMismatch().isPresent(); // only once, because it visits all nodes
         nodes.forEach(node -> addNodeProblems(node, isMismatched, found));
+        instanceProblems.addTo(found, nodes);
         addSettingProblems(found);
         List<Problem> all = inMaintenance(found, nodes);
         all.sort(Comparator.comparing(Problem::severity).reversed());
@@ -359,7 +362,7 @@ public final class StatusProblems {
             case LEFT ->
                 found.add(new Problem(
                         ProblemCode.NODE_LEFT,
-                        Severity.WARNING,
+                        node.lifetime() == Lifetime.PERMANENT ? Severity.WARNING : Severity.INFO,
                         node.name(),
                         "left at " + node.since(),
                         "start it again" + orDelete(node)));

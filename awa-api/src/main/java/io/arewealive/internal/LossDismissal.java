@@ -1,0 +1,28 @@
+package io.arewealive.internal;
+
+import io.arewealive.kv.KvEntry;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
+
+/** The record with the number of the cluster event up to which an operator has dismissed lost instances. */
+public final class LossDismissal {
+    /** The key of the record. */
+    public static final String KEY = KvKeys.OWN + "dismissed-losses";
+
+    private LossDismissal() {}
+
+    /** Returns the write that dismisses the losses up to this event. */
+    public static KvWrite upTo(long event) {
+        return new KvWrite.Set(KEY, KvValue.of(Long.toString(event)), 0);
+    }
+
+    /** Returns the number of the event; 0 if the record cannot be read. */
+    public static long eventOf(KvEntry entry) {
+        try {
+            return Long.parseLong(entry.value().text());
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+}

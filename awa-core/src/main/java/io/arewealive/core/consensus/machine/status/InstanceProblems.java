@@ -1,0 +1,114 @@
+package io.arewealive.core.consensus.machine.status;
+
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.state.ClusterState;
+import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.core.consensus.state.Turnover;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.internal.LossDismissal;
+import io.arewealive.node.ChangeHash;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Role;
+import io.arewealive.status.Severity;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** Reports missing instances, which the node table does not show. Called from the node's loop only. */
+final class InstanceProblems {
+    private static final String SUBJECT = "instances";
+    private static final int MIN_CRASHES = 3;
+
+    private final MachineContext context;
+    private LostInstances lost = new LostInstances(List.of(), 0);
+    private ChangeHash evaluatedTable = ChangeHash.EMPTY;
+    private long evaluatedDismissal;
+
+    InstanceProblems(MachineContext context) {
+        this.context = context;
+    }
+
+    /** Adds the problems. A node that is still fetching the log would report those of the past. */
+    void addTo(List<Problem> found, List<NodeStatus> nodes) {
+        if (!context.member().isCaughtUp()) {
+            return;
+        }
+        update();
+        Instant now = Instant.ofEpochMilli(context.wallMillis());
+        lost.unreplaced(now).forEach(each -> found.add(unreplaced(each)));
+        List<Turnover> crashes = lost.crashes(now);
+        if (crashes.size() >= MIN_CRASHES) {
+            found.add(crashing(crashes));
+        }
+        int minimum = context.state().replicatedSettings().minInstances();
+        long running = nodes.stream().filter(InstanceProblems::isRunning).count();
+        if (running < minimum && context.raft().quorum()) {
+            found.add(tooFew(running, minimum));
+        }
+    }
+
+    private void update() {
+        ClusterState state = context.state();
+        ChangeHash table = state.table().view().hash();
+        long dismissed =
+                state.kv().find(LossDismissal.KEY).map(LossDismissal::eventOf).orElse(0L);
+        if (!table.equals(evaluatedTable) || dismissed != evaluatedDismissal) {
+            evaluatedTable = table;
+            evaluatedDismissal = dismissed;
+            lost = new LostInstances(
+                    state.events().after(0).stream()
+                            .flatMap(event -> Turnover.of(event).stream())
+                            .toList(),
+                    dismissed);
+        }
+    }
+
+    private static boolean isRunning(NodeStatus node) {
+        return node.role() != Role.WITNESS
+                && (node.maintenance().isPresent()
+                        || node.state() == NodeState.ONLINE
+                        || node.state() == NodeState.SUSPECT);
+    }
+
+    private Problem unreplaced(Turnover loss) {
+        return new Problem(
+                ProblemCode.INSTANCE_LOST,
+                Severity.WARNING,
+                loss.name(),
+                "lost at " + timeOf(loss) + " and not replaced: " + loss.reason(),
+                "see its log, and start another instance; " + endOfWarning());
+    }
+
+    private Problem crashing(List<Turnover> crashes) {
+        Turnover last = crashes.get(crashes.size() - 1);
+        return new Problem(
+                ProblemCode.INSTANCES_CRASHING,
+                Severity.WARNING,
+                SUBJECT,
+                crashes.size() + " have ended without leaving since " + timeOf(crashes.get(0)) + ", most recently "
+                        + last.name() + ": " + last.reason(),
+                "see their logs and memory limits, and close AWA when an instance stops; " + endOfWarning());
+    }
+
+    private String endOfWarning() {
+        return "this warning ends after " + LostInstances.SHOWN.toMinutes() + " minutes, or with: "
+                + context.name(Remedies.dismissLostInstances());
+    }
+
+    private Problem tooFew(long running, int minimum) {
+        return new Problem(
+                ProblemCode.TOO_FEW_INSTANCES,
+                Severity.CRITICAL,
+                SUBJECT,
+                "only " + running + " running, of at least " + minimum,
+                "start more, or lower the minimum with: "
+                        + context.name(Remedies.changeSetting(ReplicatedSettings.MIN_INSTANCES)));
+    }
+
+    private static Instant timeOf(Turnover loss) {
+        return loss.time().truncatedTo(ChronoUnit.SECONDS);
+    }
+}

@@ -1,0 +1,114 @@
+package io.arewealive.core.consensus.machine.status;
+
+import io.arewealive.core.consensus.state.OfflineReason;
+import io.arewealive.core.consensus.state.Turnover;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Pairs the instances that have gone with those that have joined, to find the losses without a replacement.
+ *
+ * <p>A clean stop takes a replacement, too. Otherwise the new instances of a rolling update would hide a crash directly after it.
+ */
+final class LostInstances {
+    /** How long a loss is reported. */
+    static final Duration SHOWN = Duration.ofMinutes(10);
+
+    /** How long before a departure its replacement may have joined. Instances that join within this time are peers, and do not replace each other. */
+    private static final Duration OVERLAP = Duration.ofMinutes(1);
+
+    private final Map<NodeId, Instant> joined = new HashMap<>();
+    private final List<Turnover> spare = new ArrayList<>();
+    private final Deque<Turnover> stopped = new ArrayDeque<>();
+    private final Deque<Turnover> lost = new ArrayDeque<>();
+    private final Deque<Turnover> crashes = new ArrayDeque<>();
+
+    /** @param dismissed the number of the event up to which a loss counts as a clean stop */
+    LostInstances(List<Turnover> history, long dismissed) {
+        for (Turnover each : history) {
+            if (each.kind() == Turnover.Kind.JOINED) {
+                arrive(each);
+            } else {
+                depart(each, each.kind() == Turnover.Kind.LOST && each.event() > dismissed);
+            }
+        }
+    }
+
+    /** Returns the recent losses without a replacement, oldest first. */
+    List<Turnover> unreplaced(Instant now) {
+        return lost.stream().filter(each -> isRecent(each, now)).toList();
+    }
+
+    /** Returns the current series of crashes, oldest first. It ends when there has been none for {@link #SHOWN}. */
+    List<Turnover> crashes(Instant now) {
+        return isCrashing(now) ? List.copyOf(crashes) : List.of();
+    }
+
+    private boolean isCrashing(Instant now) {
+        return !crashes.isEmpty() && isRecent(crashes.getLast(), now);
+    }
+
+    private void arrive(Turnover arrival) {
+        joined.put(arrival.node(), arrival.time());
+        spare.removeIf(each -> !isRecent(each, arrival.time()));
+        lost.removeIf(each -> !isRecent(each, arrival.time()));
+        stopped.removeIf(each -> each.time().plus(OVERLAP).isBefore(arrival.time()));
+        if (lost.poll() == null && stopped.poll() == null) {
+            spare.add(arrival);
+        }
+    }
+
+    private void depart(Turnover departure, boolean isLoss) {
+        spare.removeIf(each -> each.node().equals(departure.node()));
+        if (!isLoss) {
+            takeReplacement(departure, each -> each.time().isAfter(joinOf(departure)), stopped);
+            return;
+        }
+        boolean isTimeKnown = OfflineReason.of(departure.reason()) != OfflineReason.NOT_HEARD;
+        Optional<Turnover> replacement =
+                takeReplacement(departure, each -> !isTimeKnown || !isPeer(each, departure), lost);
+        // A deployment starts the new instance first, and may then kill the former one.
+        boolean isDeployment = isTimeKnown
+                && replacement
+                        .filter(each -> each.time().isBefore(departure.time()))
+                        .isPresent();
+        if (!isDeployment) {
+            if (!isCrashing(departure.time())) {
+                crashes.clear();
+            }
+            crashes.add(departure);
+        }
+    }
+
+    /** Takes the first instance that fits; without one, the departure waits in a queue. */
+    private Optional<Turnover> takeReplacement(Turnover departure, Predicate<Turnover> fits, Deque<Turnover> waiting) {
+        Optional<Turnover> found = spare.stream()
+                .filter(each -> each.time().plus(OVERLAP).isAfter(departure.time()))
+                .filter(fits)
+                .findFirst();
+        found.ifPresentOrElse(spare::remove, () -> waiting.add(departure));
+        return found;
+    }
+
+    private boolean isPeer(Turnover arrival, Turnover departure) {
+        return arrival.time().isBefore(departure.time())
+                && arrival.time().isBefore(joinOf(departure).plus(OVERLAP));
+    }
+
+    private Instant joinOf(Turnover departure) {
+        return joined.getOrDefault(departure.node(), Instant.EPOCH);
+    }
+
+    private static boolean isRecent(Turnover turnover, Instant now) {
+        return turnover.time().plus(SHOWN).isAfter(now);
+    }
+}

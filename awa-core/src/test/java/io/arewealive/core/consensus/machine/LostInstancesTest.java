@@ -1,0 +1,174 @@
+package io.arewealive.core.consensus.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.arewealive.core.base.values.Units;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.simulation.LocalCluster;
+import io.arewealive.core.simulation.SimDatabase;
+import io.arewealive.core.simulation.SimHost;
+import io.arewealive.internal.LossDismissal;
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.Node;
+import io.arewealive.node.Votes;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which changes of the instances leave a warning, in virtual time. */
+class LostInstancesTest {
+    private static final Duration SOON = Duration.ofSeconds(4);
+    private static final Duration ROW_DELETED = SimDatabase.TIMEOUT.multipliedBy(3);
+
+    private final LocalCluster cluster = new LocalCluster(1);
+    private final SimDatabase database = new SimDatabase(cluster, 1);
+
+    LostInstancesTest() {
+        database.quorum = QuorumSetting.MIXED;
+        cluster.useDefaultProfile(4_096);
+        cluster.clockMillis = Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a crash, +1 +2 +3 70s !3, instance-lost n3",
+        "a crash of the leader just after the start, +1 +2 +3 !1, instance-lost n1",
+        "two crashes, +1 +2 +3 !3 20s !2, instance-lost n3; instance-lost n2",
+        "a quick replacement, +1 +2 +3 !3 +4, ''",
+        "a late replacement, +1 +2 +3 !3 70s +4, ''",
+        "one replacement for two, +1 +2 +3 !3 20s !2 20s +4, instance-lost n2",
+        "a replacement just before, +1 +2 70s +3 !1, ''",
+        "a scale-out long before, +1 +2 70s +3 70s !1, instance-lost n1",
+        "a replacement of the only one, +1 !1 +2, ''",
+        "one replacement for all, +1 +2 70s !12 +3 20s, instance-lost n2",
+        "nine minutes later, +1 +2 !2 540s, instance-lost n2",
+        "ten minutes later, +1 +2 !2 600s, ''",
+        "a scale-down, +1 +2 +3 -12, ''",
+        "a scale-down by recreation, +1 +2 +3 -123 +4, ''",
+        "a deployment that kills, +1 +2 +3 70s +4 !1 +5 !2 +6 !3, ''",
+        "a crash after a rolling update, +1 +2 70s +3 -1 !2, instance-lost n2",
+        "a crash after a restart, +1 +2 70s -1 +3 !2, instance-lost n2",
+        "a crash loop, +1 +2 !2 +3 20s !3 +4 20s !4 +5, instances-crashing instances",
+        "a crash loop of the only one, +1 !1 +2 70s !2 +3 70s !3 +4, instances-crashing instances",
+        "a crash loop that has ended, +1 +2 !2 +3 20s !3 +4 20s !4 +5 600s, ''"
+    })
+    void allNodesWarnOnlyOfLossesThatMatter(String situation, String steps, String expected) {
+        play(steps);
+        cluster.run(ROW_DELETED);
+
+        cluster.hosts.values().stream()
+                .filter(SimHost::isUp)
+                .forEach(host -> assertEquals(expected, warnings(host), situation));
+    }
+
+    @Test
+    void warningHasNoGapWhenTheRowIsDeleted() {
+        play("+1 +2 +3 !3");
+        cluster.afterStep = (host, effects) -> assertNotEquals("", warnings(host));
+
+        cluster.run(ROW_DELETED);
+
+        assertEquals(2, cluster.host(1).snapshot().status().nodes().size());
+    }
+
+    @Test
+    void restartsUnderOneNameCountAsCrashes() {
+        play("+1 +2");
+        for (int number = 3; number <= 5; number++) {
+            cluster.kill(number - 1);
+            cluster.join(
+                    new Node(
+                            LocalCluster.id(number),
+                            "n2",
+                            "127.0.0.1",
+                            7800 + number,
+                            Lifetime.EPHEMERAL,
+                            Votes.AUTO,
+                            false,
+                            true,
+                            false),
+                    false);
+            cluster.run(ROW_DELETED);
+        }
+
+        assertEquals("instances-crashing instances", warnings(cluster.host(5)));
+    }
+
+    @Test
+    void dismissalCoversOnlyEarlierLosses() {
+        play("+1 +2 +3 !3 20s");
+
+        cluster.writeAndWait(2, LossDismissal.upTo(cluster.host(2).snapshot().lastClusterEvent()))
+                .orElseThrow();
+        play("!2 20s");
+
+        assertEquals("instance-lost n2", warnings(cluster.host(1)));
+    }
+
+    @Test
+    void lossInMaintenanceIsNoWarning() {
+        play("+1 +2 +3");
+
+        submit(new Command.BeginMaintenance(Optional.of(LocalCluster.id(3)), 3_600_000, ""));
+        play("!3 20s");
+
+        assertEquals("", warnings(cluster.host(1)));
+    }
+
+    @Test
+    void minimumAlsoAppliesToCleanStops() {
+        play("+1 +2 +3");
+        submit(new Command.Assign(ReplicatedSettings.MIN_INSTANCES, "2"));
+
+        play("-3");
+        assertEquals("", warnings(cluster.host(1)));
+        play("-2");
+        assertEquals("too-few-instances instances", warnings(cluster.host(1)));
+        play("+4");
+        assertEquals("", warnings(cluster.host(1)));
+    }
+
+    /** The steps start ({@code +}), stop ({@code -}) or kill ({@code !}) instances, or let seconds pass. */
+    private void play(String steps) {
+        for (String step : steps.split(" ", -1)) {
+            int[] numbers = step.chars()
+                    .filter(Character::isDigit)
+                    .map(Character::getNumericValue)
+                    .toArray();
+            switch (step.charAt(0)) {
+                case '+' -> database.start(numbers);
+                case '-' -> cluster.stop(numbers);
+                case '!' -> IntStream.of(numbers).forEach(cluster::kill);
+                default -> cluster.run(Units.duration(step));
+            }
+            cluster.run(SOON);
+        }
+    }
+
+    private void submit(Command command) {
+        cluster.await(
+                        1,
+                        cluster.request(
+                                1,
+                                token -> new Input.Submit(
+                                        token, cluster.newCommandId(1), "operator", command, SOON.toNanos())))
+                .orElseThrow();
+    }
+
+    private static String warnings(SimHost host) {
+        return host.snapshot().status().problems().stream()
+                .filter(problem -> problem.severity() != Severity.INFO)
+                .map(problem -> problem.code().word() + " " + problem.subject())
+                .collect(Collectors.joining("; "));
+    }
+}
