@@ -29,6 +29,7 @@ public final class DriverRun implements AutoCloseable {
 
     private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration REPORTER_CLOSE_TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration FAILED_START_SHOWN = Duration.ofMinutes(10);
     private static final int MAX_MESSAGE_LENGTH = 1_000;
 
     private final String name;
@@ -44,6 +45,9 @@ public final class DriverRun implements AutoCloseable {
     private Optional<Thread> startThread = Optional.empty();
     private Takeover lastTakeover;
     private volatile DriverStatus status;
+    private volatile Optional<FailedStart> failedStart = Optional.empty();
+
+    private record FailedStart(String problem, long nanos) {}
 
     /**
      * Creates the run. It calls the driver after the first {@link #tell}.
@@ -82,6 +86,13 @@ public final class DriverRun implements AutoCloseable {
     /** Returns the current status of the driver. */
     public DriverStatus status() {
         return status;
+    }
+
+    /** Returns why the last start has failed. That ends after some minutes, because this node may not get another attempt. */
+    public Optional<String> startFailure() {
+        return failedStart
+                .filter(last -> System.nanoTime() - last.nanos() < FAILED_START_SHOWN.toNanos())
+                .map(FailedStart::problem);
     }
 
     /** Returns whether the driver only reports the leader; see {@link Driver#isNotification}. */
@@ -149,7 +160,7 @@ public final class DriverRun implements AutoCloseable {
     private Attempt begin(boolean isStart) {
         if (isStart) {
             lastTakeover = takeover.orElseThrow();
-            publish(DriverState.STARTING, Optional.empty());
+            publish(DriverState.STARTING, startFailure());
         } else {
             publish(DriverState.STOPPING, status.problem().filter(any -> status.state() == DriverState.STOPPING));
         }
@@ -205,6 +216,7 @@ public final class DriverRun implements AutoCloseable {
         if (!attempt.isStart()) {
             publish(problem.isEmpty() ? DriverState.STOPPED : DriverState.STOPPING, problem);
         } else if (lastTakeover.token() == rules.token()) {
+            failedStart = problem.map(text -> new FailedStart(text, System.nanoTime()));
             publish(problem.isEmpty() ? DriverState.STARTED : DriverState.STARTING, problem);
         }
         if (attempt.isStart() && !attempt.result().isDone()) {

@@ -23,7 +23,7 @@ public enum JobState {
     /** The reporting node cannot know, for example without a quorum. */
     UNKNOWN;
 
-    /** Returns whether the job needs no attention. */
+    /** Returns whether this state needs no attention. An earlier failure may: see {@link io.arewealive.status.ClusterStatus#failingJobs}. */
     public boolean isHealthy() {
         return compareTo(FAILED) < 0;
     }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The status of the cluster as observed by one node at one moment. Immutable. Available with and without a quorum, and states which.
@@ -229,6 +230,19 @@ public record ClusterStatus(
         return schedules().stream()
                 .filter(run -> !run.isHealthy() && !healthy.contains(run.name()))
                 .toList();
+    }
+
+    /** Returns the names of the jobs that have failed or were lost and have not succeeded since, unless they are paused or unregistered. */
+    public Set<String> failingJobs() {
+        Set<String> subjects = problems.stream()
+                .filter(problem -> problem.code() == ProblemCode.JOB_FAILED || problem.code() == ProblemCode.JOB_LOST)
+                .filter(problem -> problem.severity() != Severity.INFO)
+                .map(Problem::subject)
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        failedRuns().stream().map(ScheduleStatus::name),
+                        jobs().stream().map(JobStatus::name).filter(name -> subjects.contains("schedule " + name)))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the last run of each scheduled job, by name. */

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,27 @@ class DriverRunTest {
         setTakeover(0);
         awaitCalls("stop 0", "start 7 after n2", "stop 7");
         assertEquals(DriverState.STOPPED, run.status().state());
+    }
+
+    @Test
+    void failedStartStaysAProblemUntilOneSucceeds() throws Exception {
+        injectFault("start");
+        setTakeover(7);
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> run.status().problem().isPresent());
+        setTakeover(0);
+        injectFault("slow start");
+
+        setTakeover(8);
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> calls.contains("start 8 after n2"));
+        assertEquals(Optional.of(true), run.status().problem().map(text -> text.contains("start failed")));
+
+        injectFault("");
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> run.status().state() == DriverState.STARTED);
+        assertEquals(Optional.empty(), run.status().problem());
     }
 
     @Test

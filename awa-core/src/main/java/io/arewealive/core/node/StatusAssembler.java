@@ -229,7 +229,7 @@ final class StatusAssembler {
                         JobEntries.snapshot(now, status, status.quorum()),
                         wall.get().plusMillis(MajorityClock.offsetMillis(status)))
                 : JobSection.EMPTY;
-        added.addAll(JobProblems.of(jobs.jobs(), now, scheduleConflicts.get(), wording(status)));
+        added.addAll(JobProblems.of(jobs, now, scheduleConflicts.get(), wording(status)));
         return jobs;
     }
 

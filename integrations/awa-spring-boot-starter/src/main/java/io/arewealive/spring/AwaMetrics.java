@@ -29,7 +29,7 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
         gauge("awa.voters", "Nodes that vote", status -> status.voters().size()).register(registry);
         gauge("awa.leaderships.held", "Leaderships that this node holds", AwaMetrics::heldLeaderships)
                 .register(registry);
-        gauge("awa.jobs.failed", "Jobs whose last run failed or has an unknown outcome", AwaMetrics::failedJobs)
+        gauge("awa.jobs.failed", "Jobs that have not succeeded since they failed", AwaMetrics::failedJobs)
                 .register(registry);
         gauge(
                         "awa.idle",
@@ -97,7 +97,7 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
     }
 
     private static long failedJobs(ClusterStatus status) {
-        return status.failedRuns().size();
+        return status.failingJobs().size();
     }
 
     private static long nodes(ClusterStatus status, NodeState state) {

@@ -191,7 +191,10 @@ public final class NodeConditions {
     private static Alert stateAlert(Subject subject, NodeState from, NodeCondition condition, Severity severity) {
         return new Alert(
                 severity,
-                subject.name() + " is " + condition.state().word() + since(condition) + reasonSuffix(condition),
+                condition.state() == NodeState.LEFT
+                        ? subject.name() + " has left gracefully"
+                        : subject.name() + " is " + condition.state().word() + since(condition)
+                                + reasonSuffix(condition),
                 details(subject, from, condition, "flapping", "false"));
     }
 

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.jobs;
 
 import io.arewealive.core.failover.schedule.JobEvents;
+import io.arewealive.core.failover.schedule.JobHealth;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.core.records.StoredRecord;
@@ -27,9 +28,17 @@ public final class JobProblems {
      * @param conflicts the jobs for which nodes have different schedules, with a description
      */
     public static List<Problem> of(
-            List<JobStatus> jobs, RecordSnapshot records, Map<String, String> conflicts, Wording wording) {
+            JobSection jobs, RecordSnapshot records, Map<String, String> conflicts, Wording wording) {
         List<Problem> problems = new ArrayList<>();
-        jobs.forEach(job -> of(job, wording).ifPresent(problems::add));
+        for (JobStatus job : jobs.jobs()) {
+            JobHealth.Failure failure = jobs.failures().get(job.name());
+            if (failure == null || job.state() != JobState.RETRYING) {
+                of(job, wording).ifPresent(problems::add);
+            }
+            if (failure != null) {
+                problems.add(unresolved(job, failure));
+            }
+        }
         addUnusable(problems, wording, records, JobRecords.JOBS, StoredRecord::problem);
         addUnusable(problems, wording, records, JobRecords.RUNS, StoredRecord::problem);
         addUnusable(problems, wording, records, JobRecords.RUN_LEASES, StoredRecord::problemOfLeased);
@@ -81,6 +90,15 @@ public final class JobProblems {
                         "if it was removed for good: " + wording.name(Remedies.forgetJob(job.name())));
             case WAITING, RUNNING, UNKNOWN -> Optional.empty();
         };
+    }
+
+    private static Problem unresolved(JobStatus job, JobHealth.Failure failure) {
+        return new Problem(
+                failure.isLost() ? ProblemCode.JOB_LOST : ProblemCode.JOB_FAILED,
+                Severity.WARNING,
+                JobEvents.subject(job.name()),
+                failure.text(),
+                "see the log of its instance; this problem ends when a run succeeds");
     }
 
     private static Optional<Problem> problem(ProblemCode code, JobStatus job, String message, String remedy) {

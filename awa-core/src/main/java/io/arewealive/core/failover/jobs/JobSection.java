@@ -4,6 +4,7 @@ import io.arewealive.core.failover.schedule.JobEntry;
 import io.arewealive.core.failover.schedule.JobHealth;
 import io.arewealive.core.failover.schedule.JobSnapshot;
 import io.arewealive.core.failover.schedule.QueueProgress;
+import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus;
@@ -11,24 +12,43 @@ import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
-/** The part of the status that describes jobs: their states, the last run of each, and its last runs. */
-public record JobSection(List<JobStatus> jobs, List<ScheduleStatus> lastRuns, List<RunStatus> runs) {
+/**
+ * The part of the status that describes jobs: their states, the last run of each, and its last runs.
+ *
+ * @param failures the unresolved failures of those jobs whose state does not show them, by name
+ */
+public record JobSection(
+        List<JobStatus> jobs,
+        List<ScheduleStatus> lastRuns,
+        List<RunStatus> runs,
+        Map<String, JobHealth.Failure> failures) {
+    private static final Set<JobState> HIDE_FAILURES =
+            Set.of(JobState.RUNNING, JobState.RETRYING, JobState.OVERDUE, JobState.HANGING);
+
     /** The section without any job. */
-    public static final JobSection EMPTY = new JobSection(List.of(), List.of(), List.of());
+    public static final JobSection EMPTY = new JobSection(List.of(), List.of(), List.of(), Map.of());
 
     /** Creates the section from the input of the rules. */
     public static JobSection of(JobSnapshot snapshot, Instant now) {
         List<JobStatus> jobs = new ArrayList<>();
         List<ScheduleStatus> lastRuns = new ArrayList<>();
         List<RunStatus> runs = new ArrayList<>();
+        Map<String, JobHealth.Failure> failures = new HashMap<>();
         var queues = new QueueProgress(snapshot, now);
         for (Supplier<JobEntry> stored : snapshot.entries().values()) {
             JobEntry entry = stored.get();
-            JobStatus job = new JobHealth(snapshot, entry, queues, now).status();
+            var health = new JobHealth(snapshot, entry, queues, now);
+            JobStatus job = health.status();
             jobs.add(job);
+            if (HIDE_FAILURES.contains(job.state())) {
+                health.unresolvedFailure().ifPresent(failure -> failures.put(job.name(), failure));
+            }
             snapshot.observedRun(entry).ifPresent(run -> {
                 lastRuns.add(new ScheduleStatus(
                         job.name(),
@@ -43,7 +63,7 @@ public record JobSection(List<JobStatus> jobs, List<ScheduleStatus> lastRuns, Li
                 runs.addAll(run.history(job.name()).runs());
             });
         }
-        return new JobSection(jobs, lastRuns, runs);
+        return new JobSection(jobs, lastRuns, runs, failures);
     }
 
     /** Returns these sections with those of jobs. */

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.failover.DriverRun;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.DriverStatus.DriverState;
 import io.arewealive.status.Problem;
@@ -28,6 +29,18 @@ final class DriverProblems {
                         what + why,
                         (isWork && isStop(driver) ? "stop by hand what must not run twice, then " : "")
                                 + "fix the cause; the call is retried automatically"));
+    }
+
+    /** Returns the problem of a driver in this process, also after it has given up the leadership because of it. */
+    static Optional<Problem> of(DriverRun run) {
+        return of(run.status(), !run.onlyTells())
+                .or(() -> run.startFailure()
+                        .map(why -> new Problem(
+                                ProblemCode.HOOK_FAILED,
+                                Severity.WARNING,
+                                "driver " + run.status().name(),
+                                "it could not be started: " + why,
+                                "fix the cause; it is started again when this node becomes leader")));
     }
 
     /** Returns the problem of a driver in another process. */

@@ -179,7 +179,7 @@ final class Drivers {
     /** Returns the problems of all drivers. */
     List<Problem> problems() {
         return Stream.concat(
-                        localDrivers.values().stream().map(run -> DriverProblems.of(run.status(), !run.onlyTells())),
+                        localDrivers.values().stream().map(DriverProblems::of),
                         attended.values().stream().map(DriverProblems::of))
                 .flatMap(Optional::stream)
                 .toList();

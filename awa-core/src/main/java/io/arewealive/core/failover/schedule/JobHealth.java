@@ -2,6 +2,7 @@ package io.arewealive.core.failover.schedule;
 
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
+import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.NextRun;
 import java.time.DateTimeException;
@@ -37,6 +38,27 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
         }
     }
 
+    /**
+     * The failure of a job that has not succeeded since.
+     *
+     * @param isLost whether the outcome of that run is unknown
+     */
+    public record Failure(boolean isLost, String text) {}
+
+    /** Returns the latest failure if no run has succeeded since an alert, unless the job is paused. The history may have given way. */
+    public Optional<Failure> unresolvedFailure() {
+        return entry.run()
+                .filter(run ->
+                        run.alerted().isPresent() && !entry.jobOrDefault().isPaused())
+                .map(run -> run.history(entry.name()).runs().stream()
+                        .filter(each -> each.outcome() != RunState.RUNNING)
+                        .findFirst()
+                        .map(last -> new Failure(
+                                last.outcome() == RunState.UNKNOWN,
+                                ScheduledRun.describeFailure(last.outcome(), last.due(), last.node(), last.message())))
+                        .orElseGet(() -> new Failure(false, "its last run did not succeed")));
+    }
+
     private JobStatus evaluate() {
         Optional<ScheduledRun> run = snapshot.observedRun(entry);
         JobState state = run.map(ScheduledRun::jobState).orElse(JobState.WAITING);
@@ -51,7 +73,10 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
                     .map(each -> "the run of " + each.due() + " has not ended: " + each.name() + " began it at "
                             + each.began().truncatedTo(ChronoUnit.SECONDS));
             boolean dependsOnEnd = entry.times().filter(DueTimes::isFixedDelay).isPresent();
-            return status(hang.isPresent() ? JobState.HANGING : state, next.filter(time -> !dependsOnEnd), hang);
+            return status(
+                    hang.isPresent() ? JobState.HANGING : state,
+                    next.filter(time -> !dependsOnEnd),
+                    hang.or(() -> unresolvedFailure().map(Failure::text)));
         }
         if (snapshot.nodesOf(entry).isEmpty() && snapshot.earlierVersions().isEmpty()) {
             return status(JobState.UNREGISTERED, Optional.empty(), problem);

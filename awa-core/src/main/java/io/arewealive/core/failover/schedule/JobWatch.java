@@ -59,7 +59,7 @@ final class JobWatch {
                 pending.put(key, since);
                 if (nowNanos - since >= HOLD_NANOS) {
                     writes.add(new JobDecision.StoreJob(
-                            0, entry, entry.job().get().withAlert(alert), event(status, alert)));
+                            0, entry, entry.job().get().withAlert(alert), event(health, status, alert)));
                 }
             }
         }
@@ -69,22 +69,38 @@ final class JobWatch {
 
     /** An alert lasts until the next change of the run, so that nodes with different observations do not raise and clear it in turn. */
     private static String alert(JobHealth health, JobStatus status) {
+        String published = health.entry().jobOrDefault().alert();
+        if (isRepeated(health, status)) {
+            return published;
+        }
         String current = Long.toString(health.entry().runRevision());
         boolean isOpen = switch (status.state()) {
             case OVERDUE, HANGING -> true;
             case PAUSED, UNREGISTERED -> false;
             default ->
-                health.entry().jobOrDefault().alert().equals(current)
+                published.equals(current)
                         || (status.state() == JobState.LOST
                                 && health.skippedDue().isPresent());
         };
         return isOpen ? current : "";
     }
 
-    private static Optional<ClusterEventDraft> event(JobStatus job, String alert) {
+    /** A run that has hung and is tried again has not recovered yet. */
+    private static boolean isRepeated(JobHealth health, JobStatus status) {
+        return status.state() == JobState.RETRYING
+                || (status.state() == JobState.RUNNING
+                        && health.entry()
+                                .run()
+                                .filter(run -> run.attempt().number() > 1)
+                                .isPresent());
+    }
+
+    /** After a failure, the next successful run reports the recovery. */
+    private static Optional<ClusterEventDraft> event(JobHealth health, JobStatus job, String alert) {
         return alert.isEmpty()
                 ? Optional.of(job.state())
                         .filter(state -> state.isHealthy() && state != JobState.UNREGISTERED)
+                        .filter(state -> health.unresolvedFailure().isEmpty())
                         .map(state -> JobEvents.recovered(job.name(), state))
                 : job.problem().map(text -> JobEvents.problem(job.name(), job.state(), text));
     }

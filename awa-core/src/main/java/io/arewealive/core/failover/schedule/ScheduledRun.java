@@ -128,14 +128,15 @@ public record ScheduledRun(
     Optional<String> problem() {
         String repetition = attempt.repeatAt().isPresent() ? "; attempt " + (attempt.number() + 1) + " follows" : "";
         return switch (state) {
-            case FAILED ->
-                Optional.of("the run of " + due + " failed on " + name + ": " + message.orElse("no reason given")
-                        + repetition);
-            case UNKNOWN ->
-                Optional.of("the outcome of the run of " + due + " is unknown: " + name
-                        + " was lost before it reported one" + repetition);
+            case FAILED, UNKNOWN -> Optional.of(describeFailure(state, due, name, message) + repetition);
             case RUNNING, DONE -> Optional.empty();
         };
+    }
+
+    static String describeFailure(RunState outcome, Instant due, String node, Optional<String> message) {
+        return outcome == RunState.UNKNOWN
+                ? "the outcome of the run of " + due + " is unknown: " + node + " was lost before it reported one"
+                : "the run of " + due + " failed on " + node + ": " + message.orElse("no reason given");
     }
 
     /** Returns the state of the job, as far as this run determines it. */

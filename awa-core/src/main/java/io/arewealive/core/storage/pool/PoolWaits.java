@@ -19,7 +19,9 @@ final class PoolWaits {
     /** Slightly less than what pauses leader tasks with the default profile. */
     private static final long SLOW_NANOS = Duration.ofMillis(750).toNanos();
 
-    private static final long SHOWN_NANOS = Duration.ofSeconds(5).toNanos();
+    /** Long enough for two polls of a console. */
+    private static final long SHOWN_NANOS = Duration.ofMinutes(2).toNanos();
+
     private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final Threads threads;

@@ -310,7 +310,7 @@ class LargeClusterTest {
         for (int viewer : others) {
             String prefix = "n" + viewer + ": n" + stopping;
             assertEquals(
-                    List.of(prefix + " has left", prefix + " is left: left gracefully"),
+                    List.of(prefix + " has left", prefix + " has left gracefully"),
                     cluster.stateChanges(List.of(viewer), List.of(stopping)).stream()
                             .sorted()
                             .toList(),

@@ -4,6 +4,7 @@ import static io.arewealive.failover.JobOptions.DEFAULT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.failover.schedule.JobDecision;
 import io.arewealive.core.failover.schedule.JobSnapshot;
@@ -17,6 +18,7 @@ import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,6 +130,55 @@ class JobOperationsTest {
     }
 
     @Test
+    void failureStaysAWarningThroughRunsAndRetriesUntilOneSucceeds() {
+        a.register(NIGHTLY, DEFAULT.withRetries(1, Duration.ofMinutes(1)));
+        cluster.runAt(2);
+        a.fail();
+        assertEquals(List.of(), warnings(), "the first retry");
+        cluster.runAt(3);
+        a.fail();
+
+        cluster.runAt(26);
+        assertEquals(JobState.RUNNING, cluster.job().state());
+        assertEquals(List.of(ProblemCode.JOB_FAILED), warnings());
+        assertTrue(problem().message().contains("failed on"), problem()::message);
+        a.fail();
+        assertEquals(JobState.RETRYING, cluster.job().state());
+        assertEquals(List.of(ProblemCode.JOB_FAILED), warnings());
+
+        cluster.runAt(27);
+        a.succeed();
+        assertEquals(List.of(), warnings());
+    }
+
+    @Test
+    void pausedJobIsSilentAlsoWhileItRunsAfterAFailure() {
+        cluster.runAt(2);
+        a.fail();
+        cluster.runAt(26);
+
+        cluster.operate(JobOperation.PAUSE);
+
+        assertEquals(JobState.RUNNING, cluster.job().state());
+        assertEquals(List.of(), warnings());
+    }
+
+    @Test
+    void retryAfterAHangIsNoRecovery() {
+        a.register(NIGHTLY, DEFAULT.withTimeLimit(Duration.ofSeconds(2)).withRetries(1, Duration.ofMinutes(1)));
+        cluster.runAt(2);
+        cluster.run(30_000);
+        a.fail();
+        cluster.run(30_000);
+        assertEquals(List.of("hanging"), cluster.alerts());
+
+        cluster.runAt(3);
+        a.succeed();
+        cluster.run(30_000);
+        assertEquals(List.of("hanging", "over"), cluster.alerts());
+    }
+
+    @Test
     void frequentFailuresAreOneAlertAndDoNotDisplaceTheLastSuccess() {
         a.register(Schedule.every(Duration.ofSeconds(1)), DEFAULT);
         cluster.run(700);
@@ -161,7 +212,17 @@ class JobOperationsTest {
     }
 
     private Problem problem() {
-        return JobProblems.of(cluster.shown().jobs(), RecordSnapshot.of(cluster.store), Map.of(), Wording.COMMANDS)
-                .get(0);
+        return problems().get(0);
+    }
+
+    private List<ProblemCode> warnings() {
+        return problems().stream()
+                .filter(each -> each.severity() != Severity.INFO)
+                .map(Problem::code)
+                .toList();
+    }
+
+    private List<Problem> problems() {
+        return JobProblems.of(cluster.shown(), RecordSnapshot.of(cluster.store), Map.of(), Wording.COMMANDS);
     }
 }

@@ -79,7 +79,7 @@ public final class ScheduleGroup extends Group {
                     shell().print(SectionTable.lines(Section.SCHEDULES, all, usesColors()));
                 }
             }
-            boolean isHealthy = status.failedRuns().isEmpty()
+            boolean isHealthy = status.failingJobs().isEmpty()
                     && status.jobs().stream().allMatch(job -> job.state().isHealthy());
             return isHealthy ? Exit.DONE : Exit.FAILED;
         }
