@@ -1,12 +1,14 @@
 package io.arewealive.snmp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the MIB module with libsmi and Net-SNMP. */
@@ -42,6 +44,32 @@ class MibIT {
                 Mib.text(Mib.DEFAULT_ROOT).replace("awaClusterProblem\n", "awaClusterProblems\n"));
 
         assertEquals(true, lint(file).contains("awaClusterProblem"));
+    }
+
+    @Test
+    void changesSinceThePreviousReleaseArePermittedByTheRfcs() throws Exception {
+        assertEquals("", illegalChanges(Mib.text(Mib.DEFAULT_ROOT)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "202612280000Z   | 202612270000Z                | revision-removed",
+                "awaProblemCode, | awaProblemCode, awaCodeName, | member-added",
+                "awaJobGroup,    | awaJobGroup, awaCodeGroup,   | mandatory-added"
+            })
+    void smidiffReportsPlantedChange(String before, String after, String error) throws Exception {
+        String report = illegalChanges(Mib.text(Mib.DEFAULT_ROOT).replace(before, after));
+
+        assertTrue(report.contains(error), report);
+    }
+
+    /** The levels above 4 are additions and changed descriptions. */
+    private String illegalChanges(String module) throws Exception {
+        Path file = Files.writeString(directory.resolve("AWA-MIB"), module);
+        return Tool.run("smidiff", "-l", "4", "-m", "./src/test/mibs/released/AWA-MIB", file.toString())
+                .out();
     }
 
     private static String lint(Path file) throws Exception {

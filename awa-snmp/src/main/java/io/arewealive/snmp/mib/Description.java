@@ -36,7 +36,7 @@ final class Description {
     static final Enumeration<PackageState> PACKAGE_STATE = new Enumeration<>(
             "AwaRunState",
             "The state of a package: waiting (no node runs it), starting, running, degraded (only a part of it runs),"
-                    + " halting, halted (as requested), failing, failed, or blocked (it cannot be stopped).",
+                    + " halting, halted (as requested), failing, failed, or blocked (its stop or the fence of its node has failed).",
             List.of(PackageState.values()));
 
     static final Enumeration<ActionState> ACTION_STATE = new Enumeration<>(
@@ -47,9 +47,8 @@ final class Description {
 
     static final Enumeration<JobState> JOB_STATE = new Enumeration<>(
             "AwaScheduleState",
-            "The state of a job. It needs no attention while it is waiting, running, retrying, paused or unregistered"
-                    + " (no instance has it). Otherwise its last run has failed or was lost, a run is overdue or"
-                    + " hanging, or its state is unknown.",
+            "The state of a job: waiting, running, retrying, paused, unregistered (no instance has it), failed, lost,"
+                    + " overdue, hanging or unknown. An earlier failure stays in awaProblemTable until a run succeeds.",
             List.of(JobState.values()));
     static final List<Enumeration<?>> CONVENTIONS =
             List.of(NODE_STATE, ROLE, SEVERITY, CHANGE_ACTION, PACKAGE_STATE, ACTION_STATE, JOB_STATE);
@@ -106,7 +105,8 @@ final class Description {
                 PackageColumns.table(),
                 ActionColumns.table(),
                 JobColumns.table(),
-                ProblemColumns.table());
+                ProblemColumns.table(),
+                ProblemColumns.codes());
     }
 
     static List<NotificationType> notices() {

@@ -3,6 +3,7 @@ package io.arewealive.snmp.mib;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Formats AWA-MIB as text in SMIv2. */
@@ -33,7 +34,16 @@ public final class MibText {
             "netSnmpPlaypen");
     private static final Pattern DOT = Pattern.compile("\\.");
     private static final Pattern SPACE = Pattern.compile(" ");
-    private static final String DATE = "202612280000Z";
+
+    /** Newest first. RFC 2578, section 10: each change adds a revision, and none is removed. */
+    private static final List<Map.Entry<String, String>> REVISIONS = List.of(
+            Map.entry("202612290000Z", "Adds the codes of problems."),
+            Map.entry("202612280000Z", "The cluster, its nodes, leaderships, packages, services, changes and events."),
+            Map.entry("202612220000Z", "The cluster, its nodes, leaderships, packages, services, changes and events."),
+            Map.entry("202611280000Z", "The cluster, its nodes, changes and events."));
+
+    /** RFC 2580, section 7: a released group or compliance statement gains no member. New objects need a new one of each. */
+    private static final Set<String> LATER_GROUPS = Set.of("awaCodeGroup");
 
     private final Root root;
     private final AwaMib mib;
@@ -95,14 +105,16 @@ public final class MibText {
     private void identity() {
         line("");
         line("awaMIB MODULE-IDENTITY");
-        line("    LAST-UPDATED \"%s\"".formatted(DATE));
+        line("    LAST-UPDATED \"%s\"".formatted(REVISIONS.get(0).getKey()));
         line("    ORGANIZATION \"The AWA project\"");
         line("    CONTACT-INFO \"The AWA project\"");
         description("The state of an AWA cluster: which nodes are alive, which of them are leaders, and the status of"
                 + " packages, services and checks. The agent of any node reports on the whole cluster, with or"
                 + " without a quorum. All objects are read-only. Unknown values have no instance.");
-        line("    REVISION     \"%s\"".formatted(DATE));
-        description("The cluster, its nodes, leaderships, packages, services, changes and events.");
+        for (Map.Entry<String, String> revision : REVISIONS) {
+            line("    REVISION     \"%s\"".formatted(revision.getKey()));
+            description(revision.getValue());
+        }
         line(wrapped("::= { %s }".formatted(parent()), "    "));
     }
 
@@ -230,15 +242,24 @@ public final class MibText {
                 mib.notices().stream().map(NotificationType::name).toList(),
                 "The notifications that an agent sends.",
                 20));
+        compliance(
+                "awaCompliance",
+                "The objects and notifications that every agent of AWA supports.",
+                groups.stream().filter(group -> !LATER_GROUPS.contains(group)).toList(),
+                1);
+        compliance("awaCompliance2", "The same, with the codes of problems.", groups, 2);
+    }
+
+    private void compliance(String name, String description, List<String> groups, int number) {
         line("");
-        line("awaCompliance MODULE-COMPLIANCE");
+        line(name + " MODULE-COMPLIANCE");
         line("    STATUS       current");
-        description("The objects and notifications that every agent of AWA supports.");
+        description(description);
         line("    MODULE");
         line("    MANDATORY-GROUPS {");
         line(wrapped(String.join(", ", groups), "        "));
         line("    }");
-        line("    ::= { awaCompliances 1 }");
+        line("    ::= { awaCompliances " + number + " }");
     }
 
     private String group(

@@ -2,9 +2,10 @@ package io.arewealive.snmp.mib;
 
 import io.arewealive.show.Column;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import java.util.List;
 
-/** {@code awaProblemTable}. */
+/** {@code awaProblemTable} and {@code awaCodeTable}. */
 final class ProblemColumns {
 
     private ProblemColumns() {}
@@ -23,6 +24,19 @@ final class ProblemColumns {
                         Leaf.of(5, "awaProblemMessage", column("message")),
                         Leaf.of(6, "awaProblemRemedy", column("remedy"))),
                 view -> Rows.numbered(view.status().problems()));
+    }
+
+    static Table<ProblemCode> codes() {
+        Rows<ProblemCode> rows = Rows.numbered(List.of(ProblemCode.values()));
+        return new Table<>(
+                13,
+                "awaCode",
+                "A kind of problem.",
+                "All codes of problems that the reporting node knows, so that a console can prepare an alarm for each.",
+                "Position of the code, from 1.",
+                List.of(Leaf.of(
+                        2, "awaCodeName", Syntax.TEXT, "", "The code, as in awaProblemCode.", ProblemCode::word)),
+                view -> rows);
     }
 
     private static Column<Problem> column(String name) {
