@@ -127,7 +127,7 @@ class BeansTest {
             awa.rename("api-1");
             awa.nodes().update(awa.id(), NodeEdit.none().withName("api-1"));
 
-            assertEquals(all, names("cluster=demo,node=api-1,*").size());
+            assertEquals(all - 1, names("cluster=demo,node=api-1,*").size(), "all but Health");
             assertEquals(all, names("*").size());
         }
     }

@@ -14,6 +14,7 @@ import io.arewealive.snmp.mib.NameIndexes;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Role;
 import io.arewealive.status.Severity;
 import java.net.BindException;
@@ -95,8 +96,10 @@ class AgentIT {
             // 18 scalars; 3 nodes with 13 columns, one of which is empty without maintenance, and some of which are
             // empty for the unknown
             // node; 30 changes, 1 event, 1 leadership without a problem, 1 package, 1 service, 1 instance, 1 action, 1
-            // check, 1 job, 1 problem
-            assertEquals(18 + 3 * 12 - 5 + 30 * 9 + 7 + 6 + 9 + 12 + 9 + 8 + 8 + 8 + 5, oids.size());
+            // check, 1 job, 1 problem, all codes
+            assertEquals(
+                    18 + 3 * 12 - 5 + 30 * 9 + 7 + 6 + 9 + 12 + 9 + 8 + 8 + 8 + 5 + ProblemCode.values().length,
+                    oids.size());
         }
     }
 

@@ -20,6 +20,11 @@ public record BeanNames(String cluster, String node) {
         return name("type=" + type + instance());
     }
 
+    /** Returns the name of the MBean with the health of the cluster, which is the same on all nodes. */
+    public ObjectName ofHealth() {
+        return name("type=Health,cluster=" + value(cluster));
+    }
+
     /** Returns the name of the MBean for one node of the table. */
     public ObjectName ofNode(String name) {
         return name("type=Node" + instance() + ",name=" + value(name));

@@ -4,6 +4,7 @@ import io.arewealive.Awa;
 import io.arewealive.event.AwaListener;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
+import io.arewealive.jmx.open.OpenBean;
 import io.arewealive.jmx.open.OpenEmitter;
 import io.arewealive.jmx.shape.StatusView;
 import io.arewealive.status.Section;
@@ -32,6 +33,7 @@ public final class Beans implements AutoCloseable {
     private final RegisteredBeans registry;
     private final NodeBeans nodeBeans;
     private final OpenEmitter<StatusView> clusterBean;
+    private final OpenBean<?> healthBean;
     private final EventPolls eventPolls;
     private final OpenEmitter<?> eventsBean;
     private final AwaListener listener = this::onEvent;
@@ -48,6 +50,7 @@ public final class Beans implements AutoCloseable {
         this.registry = new RegisteredBeans(server);
         this.nodeBeans = new NodeBeans(awa.nodes(), latestStatus, registry, maxNodeBeans);
         this.clusterBean = ClusterBean.of(awa, latestStatus, nodeBeans::nodesWithoutBean);
+        this.healthBean = HealthBean.of(awa);
         this.eventPolls = new EventPolls(awa.events());
         this.eventsBean = EventsBean.of(awa.events(), eventPolls);
         this.updateTask = new RepeatedTask(threads, UPDATE_INTERVAL, this::updateUnlessClosed);
@@ -90,7 +93,7 @@ public final class Beans implements AutoCloseable {
 
     private synchronized void updateUnlessClosed() {
         // Names change only with the table, and reading them assembles a status.
-        if (!closed && !nodeBeans.isCurrent()) {
+        if (!closed && !(nodeBeans.isCurrent() && registry.exists(names.ofHealth()))) {
             tryUpdate();
         }
     }
@@ -131,6 +134,7 @@ public final class Beans implements AutoCloseable {
         if (!registered) {
             register();
         }
+        registry.addIfAbsent(names.ofHealth(), healthBean);
         nodeBeans.update(names);
     }
 

@@ -33,6 +33,23 @@ final class RegisteredBeans {
         }
     }
 
+    /** Registers an MBean that the instances of a cluster share, unless one of them has done so. */
+    void addIfAbsent(ObjectName name, Object bean) {
+        try {
+            if (!exists(name)) {
+                add(name, bean);
+            }
+        } catch (IllegalStateException e) {
+            if (!(e.getCause() instanceof InstanceAlreadyExistsException)) {
+                throw e;
+            }
+        }
+    }
+
+    boolean exists(ObjectName name) {
+        return server.isRegistered(name);
+    }
+
     void remove(ObjectName name) {
         if (names.remove(name)) {
             unregister(name);

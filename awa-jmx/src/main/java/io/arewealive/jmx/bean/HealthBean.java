@@ -1,0 +1,105 @@
+package io.arewealive.jmx.bean;
+
+import io.arewealive.Awa;
+import io.arewealive.jmx.open.Field;
+import io.arewealive.jmx.open.OpenBean;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Health;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import io.arewealive.status.Summary;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The MBean for a first look and for simple monitoring plugins: only numbers, flags and texts, under a name that outlasts deployments. */
+final class HealthBean {
+    private static final Pattern SEPARATORS = Pattern.compile("[\\t\\r\\n]");
+
+    private HealthBean() {}
+
+    static OpenBean<ClusterStatus> of(Awa awa) {
+        return OpenBean.<ClusterStatus>describe(
+                        "Whether the cluster is healthy, as observed by the node in this process.", awa::status)
+                .attribute(Field.integer(
+                        "health",
+                        "exit code",
+                        "0 if healthy, 1 with a warning, 2 with a critical problem.",
+                        status -> Health.of(status).exitCode()))
+                .attribute(column("name"))
+                .attribute(column("viewer"))
+                .attribute(column("quorum"))
+                .attribute(column("synced"))
+                .attribute(Field.of(Summary.COLUMNS.column("nodesOnline").within(ClusterStatus::summary)))
+                .attribute(Field.of(Summary.COLUMNS.column("nodesTotal").within(ClusterStatus::summary)))
+                .attribute(Field.integer(
+                        "failingJobs",
+                        "jobs",
+                        "Number of jobs that have not succeeded since they failed.",
+                        status -> status.failingJobs().size()))
+                .attribute(Field.number(
+                        "problems",
+                        "problems",
+                        "Number of warnings and critical problems.",
+                        status -> alarms(status).count()))
+                .attribute(worst(
+                        "problem",
+                        "The most severe of these problems; empty if there is none.",
+                        each -> each.subject() + ": " + each.message()))
+                .attribute(worst(
+                        "problemCode",
+                        "The code of the most severe problem, such as no-quorum.",
+                        each -> each.code().word()))
+                .attribute(worst("remedy", "What to do about the most severe problem.", Problem::remedy))
+                .attribute(Field.text(
+                        "report",
+                        "For collectors: a line for each problem, with code, severity, subject, message and remedy, separated by tabs."
+                                + " Each code that this version knows follows on a line of its own.",
+                        HealthBean::report))
+                .operations(WriteOperations.operations(
+                        awa,
+                        "dismissLostInstances",
+                        "Ends the current warnings about instances that have ended without leaving.",
+                        List.of(),
+                        List.of(),
+                        (cluster, arguments) -> cluster.dismissLostInstances(
+                                CommandIds.readOptional(arguments, cluster.keyValue()), Timeouts.LOG.read(arguments))))
+                .build();
+    }
+
+    private static Field<ClusterStatus> column(String name) {
+        return Field.of(ClusterStatus.COLUMNS.column(name));
+    }
+
+    private static Field<ClusterStatus> worst(String name, String description, Function<Problem, String> text) {
+        return Field.text(
+                name,
+                description,
+                status -> alarms(status).findFirst().map(text).orElse(""));
+    }
+
+    private static Stream<Problem> alarms(ClusterStatus status) {
+        return status.problems().stream().filter(problem -> problem.severity() != Severity.INFO);
+    }
+
+    private static String report(ClusterStatus status) {
+        return Stream.concat(
+                        status.problems().stream().map(HealthBean::line),
+                        Stream.of(ProblemCode.values()).map(ProblemCode::word))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String line(Problem problem) {
+        return Stream.of(
+                        problem.code().word(),
+                        problem.severity().word(),
+                        problem.subject(),
+                        problem.message(),
+                        problem.remedy())
+                .map(field -> SEPARATORS.matcher(field).replaceAll(" "))
+                .collect(Collectors.joining("\t"));
+    }
+}
