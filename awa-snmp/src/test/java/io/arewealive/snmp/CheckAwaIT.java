@@ -8,8 +8,11 @@ import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.NodeState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Role;
 import io.arewealive.status.Section;
+import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +60,7 @@ class CheckAwaIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "                              | 2 | AWA CRITICAL - demo: 1 of 3 online, leader web-1; web-2: offline: process ended (seen by web-1)",
+                "                              | 2 | AWA CRITICAL - demo: 1 of 3 online, leader web-1; web-2: offline: process ended [node-offline]; start it (seen by web-1)",
                 "-w offline=1                  | 1 | AWA WARNING - demo: 1 of 3 online, leader web-1; 1 offline (seen by web-1)",
                 "-w offline=2,suspect=1        | 0 | AWA OK - demo: 1 of 3 online, leader web-1 (seen by web-1)",
                 "-w unknown=1 -c offline=1     | 2 | AWA CRITICAL - demo: 1 of 3 online, leader web-1; 1 unknown; 1 offline (seen by web-1)",
@@ -151,6 +154,7 @@ class CheckAwaIT {
                 "ü",
                 "Übertragung abgebrochen | Fehler 7",
                 "磁盘已满",
+                "relation \"x\" in C:\\data",
                 "the disk of the orders database is full — über 16 bytes"
             })
     void printsNonAsciiText(String problem) throws Exception {
@@ -287,6 +291,89 @@ class CheckAwaIT {
                 "AWA OK - demo: web-1 is online (seen by web-1) | online=1;;;0;1 latency=422us uptime=77s\n",
                 check.out());
         assertEquals(0, check.exitCode());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyProblemGivesItsSeverityAndIsNamed(ProblemCode code) throws Exception {
+        for (Severity severity : Severity.values()) {
+            awa.report(problem(code, severity, "something"));
+
+            Tool check = check("127.0.0.1:" + port, "");
+
+            assertEquals(List.of(Severity.values()).indexOf(severity), check.exitCode(), check.out());
+            assertEquals(
+                    severity != Severity.INFO,
+                    check.out().contains("something: is wrong [" + code.word() + "]; mend it"),
+                    check.out());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CHECK_FAILED, CRITICAL, check disk, -w offline=2 -c offline=3, 2",
+        "JOB_FAILED, WARNING, schedule report, -w offline=2 -c offline=3, 1",
+        "TOO_FEW_INSTANCES, CRITICAL, instances, -w offline=2, 2",
+        "INSTANCE_LOST, WARNING, web-9, -w offline=1 -c offline=2, 2",
+        "INSTANCE_LOST, WARNING, web-9, -w offline=3, 0",
+        "NODE_OFFLINE, INFO, web-2, -w offline=1, 0",
+        "CHECK_FAILED, CRITICAL, check disk, -w offline=999999 --quorum ok, 0",
+        "PACKAGE_RUNS_TWICE, CRITICAL, package db, --package db, 2",
+        "PACKAGE_RUNS_TWICE, CRITICAL, package db2, --package db, 1",
+        "MAINTENANCE, INFO, package db, --package db, 0"
+    })
+    void problemsCountBesideLimitsAndStates(
+            ProblemCode code, Severity severity, String subject, String options, int exitCode) throws Exception {
+        awa.report(problem(ProblemCode.NODE_OFFLINE, Severity.CRITICAL, "web-8"), problem(code, severity, subject));
+
+        Tool check = check("127.0.0.1:" + port, options);
+
+        assertEquals(exitCode, check.exitCode(), check.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RUNNING, WARNING, 1", "RETRYING, WARNING, 1", "RETRYING, INFO, 0"})
+    void failedJobStaysAWarningWhileItIsTriedAgain(JobState state, Severity severity, int exitCode) throws Exception {
+        awa.set(
+                Section.JOBS,
+                List.of(new JobStatus(
+                        "report",
+                        "every 1m",
+                        state,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of("failed"))));
+        awa.report(problem(ProblemCode.JOB_FAILED, severity, "schedule report"));
+
+        assertEquals(exitCode, check("127.0.0.1:" + port, "--job report").exitCode());
+    }
+
+    @Test
+    void lostQuorumIsSilentWhileTheClusterIsInMaintenance() throws Exception {
+        awa.updateStatus(awa.status().nodes(), false);
+        awa.report(
+                problem(ProblemCode.NODE_OFFLINE, Severity.INFO, "web-2"),
+                problem(ProblemCode.MAINTENANCE, Severity.INFO, "cluster"));
+
+        assertEquals(0, check("127.0.0.1:" + port, "").exitCode());
+    }
+
+    @Test
+    void failedFenceIsNamedInOneLine() throws Exception {
+        awa.set(Section.PACKAGES, List.of(Examples.database(PackageState.BLOCKED, "")));
+        awa.report(new Problem(
+                ProblemCode.PACKAGE_BLOCKED, Severity.CRITICAL, "package db", "the fence\nfailed", "repair it"));
+
+        String out = check("127.0.0.1:" + port, "--package db").out();
+
+        assertTrue(
+                out.startsWith("AWA CRITICAL - demo: package db: the fence failed [package-blocked]; repair it (seen"),
+                out);
+    }
+
+    private static Problem problem(ProblemCode code, Severity severity, String subject) {
+        return new Problem(code, severity, subject, "is wrong", "mend it");
     }
 
     private static Tool check(String hosts, String options) throws Exception {

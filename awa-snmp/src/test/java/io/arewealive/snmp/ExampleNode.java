@@ -99,6 +99,13 @@ final class ExampleNode extends FakeContext {
         awa.showStatus(() -> next);
     }
 
+    void report(Problem... problems) {
+        ClusterStatus next = status(status().cluster(), status().nodes(), status().quorum())
+                .with(status().sections())
+                .with(status().nodes(), List.of(problems));
+        awa.showStatus(() -> next);
+    }
+
     /** Adds a change to the node table, which begins with one. */
     void addChange(String node) {
         awa.nodes().put(new Node(NodeId.random(), node, "h", 1, Lifetime.PERMANENT, Votes.AUTO, false, true, false));
