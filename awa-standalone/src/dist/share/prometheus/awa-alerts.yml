@@ -1,29 +1,56 @@
-# Alerts for the metrics at /metrics. An alert about the cluster fires once, however many nodes report it, and is based on the nodes
-# that have a quorum: an isolated node sees all others as offline.
+# Alerts for the metrics at /metrics, and for those of the Spring Boot starter (docs/monitoring.md). An alert about the cluster fires once,
+# however many nodes report it, and is based on the nodes that have a quorum: an isolated node sees all others as offline.
+# The order matters: each rule uses the results of those above it.
 groups:
   - name: awa
+    interval: 15s
     rules:
+      # The problems of each node, by code and severity, from either kind of metrics.
+      - record: awa:problem
+        expr: >-
+          awa_problem{severity!=""} > 0
+          or label_replace(awa_problem_severity == 1, "severity", "info", "", "")
+          or label_replace(awa_problem_severity == 2, "severity", "warning", "", "")
+          or label_replace(awa_problem_severity == 3, "severity", "critical", "", "")
+      # The codes that are only information, as during maintenance.
+      - record: awa:problem:muted
+        expr: count by (cluster, code) (awa:problem) unless on (cluster, code) awa:problem{severity!="info"}
+      # If all nodes that are online can be scraped, the cluster knows whether this one is missed.
       - alert: AwaTargetDown
-        expr: up{job="awa"} == 0
+        expr: >-
+          up{job="awa"} == 0
+          unless on (job, instance) (max_over_time(awa_quorum[1d]) and on (cluster)
+          count by (cluster) (awa_quorum == 1) >= max by (cluster) (awa_nodes{state="online"}))
         for: 2m
         labels:
           severity: warning
         annotations:
           summary: 'Prometheus cannot scrape {{ $labels.instance }}.'
+      # Service discovery removes the targets of instances that have ended.
+      - alert: AwaClusterAbsent
+        expr: count by (cluster) (max_over_time(awa_quorum[1d])) unless on (cluster) awa_quorum
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'No node of {{ $labels.cluster }} can be scraped.'
       - alert: AwaNoQuorum
-        expr: max by (cluster) (awa_quorum) == 0
+        expr: max by (cluster) (awa_quorum) == 0 unless on (cluster) awa:problem:muted{code="no-quorum"}
         for: 30s
         labels:
           severity: critical
         annotations:
           summary: '{{ $labels.cluster }} has no quorum: writes and jobs have stopped.'
       - alert: AwaNodeIsolated
-        expr: awa_quorum == 0 and on (cluster) awa_quorum == 1
+        expr: >-
+          awa_quorum == 0 and on (cluster) awa_quorum == 1
+          unless on (cluster) awa:problem:muted{code="no-quorum"}
+          unless on (cluster, viewer) label_replace(awa_node_maintenance == 1, "viewer", "$1", "node", "(.*)")
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.viewer }} is cut off from the rest of {{ $labels.cluster }}.'
+          summary: '{{ or $labels.viewer $labels.instance }} is cut off from the rest of {{ $labels.cluster }}.'
       - alert: AwaNodeBlocked
         expr: awa_status_age_seconds >= 5
         for: 30s
@@ -41,7 +68,9 @@ groups:
         annotations:
           summary: '{{ $labels.node }} of {{ $labels.cluster }} is offline.'
       - alert: AwaNodeBehind
-        expr: max by (cluster, node) (awa_node_lag_entries and on (cluster, viewer, node) awa_node_online == 1) > 1000
+        expr: >-
+          max by (cluster, node) (awa_node_lag_entries and on (cluster, viewer, node) awa_node_online == 1) > 1000
+          unless on (cluster, node) awa_node_maintenance == 1
         for: 5m
         labels:
           severity: warning
@@ -51,13 +80,16 @@ groups:
         expr: >-
           min by (cluster, node) (abs(awa_node_clock_offset_seconds)
           unless on (cluster, node, viewer) label_replace(awa_quorum, "node", "$1", "viewer", "(.*)")) > 1
+          unless on (cluster, node) awa_node_maintenance == 1
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: 'The clock of {{ $labels.node }} differs from those of all other nodes by more than a second.'
       - alert: AwaNoLeader
-        expr: max by (cluster, name) (awa_leadership_has_leader{name!~"package[.].*"}) == 0
+        expr: >-
+          max by (cluster, name) (awa_leadership_has_leader{name!~"package[.].*"}) == 0
+          and on (cluster) awa:problem{code="leadership-vacant", severity!="info"}
         for: 1m
         labels:
           severity: critical
@@ -67,6 +99,7 @@ groups:
         expr: >-
           max by (cluster, name) (awa_package_running) == 0
           unless on (cluster, name) awa_package_info{state=~"halting|halted"}
+          and on (cluster) awa:problem{code=~"package-(not-running|failed)", severity!="info"}
         for: 1m
         labels:
           severity: critical
@@ -74,13 +107,14 @@ groups:
           summary: 'No node runs the package {{ $labels.name }}.'
       - alert: AwaJobFailed
         expr: >-
-          count by (cluster, name) (awa_job_info{outcome=~"failed|unknown"} and on (cluster, viewer) awa_quorum == 1)
+          count by (cluster, name) (awa_job_failing == 1 and on (cluster, viewer, instance) awa_quorum == 1)
+          or count by (cluster, name) (awa_job_info{outcome=~"failed|unknown"} and on (cluster, viewer) awa_quorum == 1)
           unless on (cluster, name) awa_job_state_info{state=~"retrying|paused|unregistered"}
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: 'The last run of the job {{ $labels.name }} failed, or its outcome is unknown.'
+          summary: 'The job {{ $labels.name }} has not succeeded since a run failed or was lost.'
       - alert: AwaJobHanging
         expr: count by (cluster, name) (awa_job_state_info{state="hanging"})
         for: 1m
@@ -89,9 +123,7 @@ groups:
         annotations:
           summary: 'A run of the job {{ $labels.name }} has not ended in time.'
       - alert: AwaJobOverdue
-        expr: >-
-          time() - max by (cluster, name) (awa_job_next_run_timestamp_seconds) > 300
-          unless on (cluster, name) awa_job_info{outcome="running"}
+        expr: count by (cluster, name) (awa_job_state_info{state="overdue"})
         for: 1m
         labels:
           severity: warning
@@ -112,7 +144,7 @@ groups:
         annotations:
           summary: 'The check {{ $labels.name }} fails on {{ $labels.node }}.'
       - alert: AwaDiskFailed
-        expr: awa_log_disk_failed == 1
+        expr: awa_log_disk_failed == 1 unless on (cluster) awa:problem:muted{code="log-not-writable"}
         for: 30s
         labels:
           severity: critical
@@ -126,9 +158,44 @@ groups:
         annotations:
           summary: 'Less than 5 % of the disk of {{ $labels.viewer }} is free.'
       - alert: AwaKeysExpire
-        expr: (min by (cluster) (awa_keys_expiry_timestamp_seconds) - time()) / 86400 < 30
+        expr: >-
+          (min by (cluster) (awa_keys_expiry_timestamp_seconds) - time()) / 86400 < 30
+          unless on (cluster) awa:problem:muted{code="keys-expiring"}
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: 'The keys of {{ $labels.cluster }} expire in less than 30 days; run awa init --renew.'
+          summary: 'The keys of {{ $labels.cluster }} expire in less than 30 days; run awa keys renew.'
+      # The codes that one of the alerts above is reporting.
+      - record: awa:problem:covered
+        expr: >-
+          count by (cluster, code) (
+          label_replace(ALERTS{alertname=~"Awa(NoQuorum|NodeIsolated)"}, "code", "no-quorum", "", "")
+          or label_replace(ALERTS{alertname="AwaNodeBlocked"}, "code", "status-outdated", "", "")
+          or label_replace(ALERTS{alertname="AwaNodeOffline"}, "code", "node-offline", "", "")
+          or label_replace(ALERTS{alertname="AwaNodeBehind"}, "code", "node-behind", "", "")
+          or label_replace(ALERTS{alertname="AwaClockOffset"}, "code", "clock-offset", "", "")
+          or label_replace(ALERTS{alertname="AwaNoLeader"}, "code", "leadership-vacant", "", "")
+          or label_replace(ALERTS{alertname="AwaPackageDown"}, "code", "package-not-running", "", "")
+          or label_replace(ALERTS{alertname="AwaPackageDown"}, "code", "package-failed", "", "")
+          or label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-failed", "", "")
+          or label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-lost", "", "")
+          or label_replace(ALERTS{alertname="AwaJobHanging"}, "code", "job-hanging", "", "")
+          or label_replace(ALERTS{alertname="AwaJobOverdue"}, "code", "job-overdue", "", "")
+          or label_replace(ALERTS{alertname="AwaServiceDown"}, "code", "service-down", "", "")
+          or label_replace(ALERTS{alertname="AwaCheckFailed"}, "code", "check-failed", "", "")
+          or label_replace(ALERTS{alertname="AwaDiskFailed"}, "code", "log-not-writable", "", "")
+          or label_replace(ALERTS{alertname="AwaKeysExpire"}, "code", "keys-expiring", "", ""))
+      # All other problems. An instance that is offline has the code instance-lost a few seconds later.
+      - alert: AwaProblem
+        expr: >-
+          count by (cluster, code, severity) (
+          ((awa:problem{severity!="info"} unless awa:problem{code="node-offline", severity="warning"})
+          or label_replace(awa:problem{code="node-offline", severity="warning"}, "code", "instance-lost", "", ""))
+          and on (cluster, viewer, instance) awa_quorum == 1
+          or awa:problem{severity="critical", code!~"node-offline|no-quorum"})
+          unless on (cluster, code) awa:problem:covered
+        for: 1m
+        annotations:
+          summary: '{{ $labels.cluster }} has the problem {{ $labels.code }}.'
+          description: 'The status names its subject and the remedy. The manual explains it: troubleshooting.md#{{ $labels.code }}'

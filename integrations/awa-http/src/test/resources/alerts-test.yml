@@ -61,7 +61,14 @@ tests:
       - {series: 'awa_leadership_has_leader{cluster="c",viewer="a",name="import"}', values: '0+0x10'}
       - {series: 'awa_service_info{cluster="c",viewer="a",name="shop",level="critical"}', values: '1+0x10'}
       - {series: 'awa_check_info{cluster="c",viewer="a",name="disk",node="b",level="warning"}', values: '1+0x10'}
-      - {series: 'awa_job_next_run_timestamp_seconds{cluster="c",viewer="a",name="report"}', values: '0+0x10'}
+      - {series: 'awa_job_state_info{cluster="c",viewer="a",name="report",state="overdue"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="leadership-vacant",severity="warning"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="check-failed",severity="warning"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="job-failed",severity="warning"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="job-overdue",severity="warning"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="job-hanging",severity="warning"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="package-not-running",severity="critical"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="service-down",severity="critical"}', values: '1+0x10'}
       - {series: 'awa_job_info{cluster="c",viewer="a",name="report",outcome="failed"}', values: '1+0x10'}
       - {series: 'awa_job_info{cluster="c",viewer="a",name="removed",outcome="failed"}', values: '1+0x10'}
       - {series: 'awa_job_state_info{cluster="c",viewer="a",name="removed",state="unregistered"}', values: '1+0x10'}
@@ -107,3 +114,55 @@ tests:
           - {labels: '{alertname="AwaDiskAlmostFull",viewer="x"}', value: 1}
           - {labels: '{alertname="AwaKeysExpire"}', value: 1}
           - {labels: '{alertname="AwaNodeBehind",node="x"}', value: 1}
+  - name: a job of the starter fails
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="a"}', values: '1+0x10'}
+      - {series: 'awa_job_failing{cluster="c",job="awa",instance="a",name="report"}', values: '1+0x10'}
+      - {series: 'awa_problem_severity{cluster="c",job="awa",instance="a",code="job-failed"}', values: '2+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaJobFailed",name="report"}', value: 1}
+  - name: the quorum is lost during maintenance
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '0+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="no-quorum",severity="info"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+  - name: a stopped instance is still a target
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="b"}', values: '1 stale'}
+      - {series: 'up{job="awa",instance="b"}', values: '1 0+0x9'}
+      - {series: 'awa_nodes{cluster="c",state="online"}', values: '2 1+0x9'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+  - name: a running instance cannot be scraped
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="b"}', values: '1 stale'}
+      - {series: 'up{job="awa",instance="b"}', values: '1 0+0x9'}
+      - {series: 'awa_nodes{cluster="c",state="online"}', values: '2+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaTargetDown"}', value: 1}
+  - name: all targets have vanished
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="a"}', values: '1 stale'}
+    promql_expr_test:
+      - expr: count by (alertname, node, name, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaClusterAbsent"}', value: 1}

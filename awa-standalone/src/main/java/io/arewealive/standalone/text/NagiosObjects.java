@@ -1,5 +1,6 @@
 package io.arewealive.standalone.text;
 
+import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -12,11 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Creates objects for Nagios and Icinga 2: a host for each node, which is up while the cluster reports it as online, and a host for the
+ * Creates objects for Nagios and Icinga 2: a host for each permanent node, which is up while the cluster reports it as online, and a host for the
  * cluster, with a service for its health.
  *
  * @param cluster the name of the cluster
- * @param nodes the nodes of the cluster
+ * @param nodes the nodes that get a host
  * @param hosts the SNMP agents to query, separated by commas
  */
 public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts) {
@@ -38,15 +39,28 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
      */
     public static NagiosObjects of(ClusterStatus status, List<String> hosts) {
         List<String> asked = hosts.isEmpty() ? defaultAgents(status.nodes()) : hosts;
-        return new NagiosObjects(status.cluster(), status.nodes(), String.join(",", asked));
+        return new NagiosObjects(
+                status.cluster(),
+                status.nodes().stream().filter(NagiosObjects::isPermanent).toList(),
+                String.join(",", asked));
     }
 
-    /** Sorts the nodes by state: the constants are ordered by the likelihood of a response. */
+    /** Returns whether no default agent has an address that outlasts a deployment. */
+    public static boolean needsHosts(ClusterStatus status) {
+        return status.nodes().stream().noneMatch(NagiosObjects::isPermanent);
+    }
+
+    private static boolean isPermanent(NodeStatus node) {
+        return node.lifetime() == Lifetime.PERMANENT;
+    }
+
+    /** Sorts permanent nodes first, and then by state: the constants are ordered by the likelihood of a response. */
     private static List<String> defaultAgents(List<NodeStatus> nodes) {
         boolean someSeen = nodes.stream().anyMatch(NagiosObjects::wasSeen);
         return nodes.stream()
                 .filter(node -> wasSeen(node) || !someSeen)
-                .sorted(Comparator.comparing(NodeStatus::state))
+                .sorted(Comparator.comparing((NodeStatus node) -> !isPermanent(node))
+                        .thenComparing(NodeStatus::state))
                 .map(NagiosObjects::address)
                 .distinct()
                 .limit(DEFAULT_AGENT_COUNT)

@@ -3,6 +3,7 @@ package io.arewealive.standalone.text;
 import static io.arewealive.testkit.Statuses.cluster;
 import static io.arewealive.testkit.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -207,6 +208,16 @@ class NagiosObjectsTest {
 
         assertTrue(failure.getMessage().contains("\"" + host + "\""), failure::getMessage);
         assertTrue(failure.getMessage().contains("HOST, HOST:PORT, [IPV6] or [IPV6]:PORT"), failure::getMessage);
+    }
+
+    @Test
+    void instancesGetNoHostThatADeploymentWouldEnd() {
+        NodeStatus instance =
+                NodeStatus.COLUMNS.with(node("shop-7f9c", NodeState.ONLINE, ""), Map.of("lifetime", "ephemeral"));
+
+        var objects = NagiosObjects.of(cluster(List.of(instance)), List.of("shop.test"));
+
+        assertFalse((objects.nagios() + " " + objects.icinga()).contains("shop-7f9c"));
     }
 
     /** Returns the hosts that are queried for nodes that are online (+), suspect (~), offline (-), left (.) or unknown (?). */

@@ -52,6 +52,13 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
                         .baseUnit("seconds")
                         .description("When the last successful run of a job ended")
                         .register(registry));
+        jobNames.get()
+                .forEach(name -> gauge(
+                                "awa.job.failing",
+                                "1 if a job has not succeeded since it failed, unless it is paused",
+                                status -> status.failingJobs().contains(name) ? 1 : 0)
+                        .tag("name", name)
+                        .register(registry));
         for (NodeState state : NodeState.values()) {
             gauge("awa.nodes", "Nodes as observed by this node", status -> nodes(status, state))
                     .tag("state", state.word())
@@ -70,6 +77,12 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
                             status -> status.problems().stream()
                                     .filter(problem -> problem.code() == code)
                                     .count())
+                    .tag("code", code.word())
+                    .register(registry);
+            gauge(
+                            "awa.problem.severity",
+                            "Highest severity with this code: 0 none, 1 info, 2 warning, 3 critical",
+                            status -> severity(status, code))
                     .tag("code", code.word())
                     .register(registry);
         }
@@ -108,5 +121,17 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
         return status.problems().stream()
                 .filter(problem -> problem.severity() == severity)
                 .count();
+    }
+
+    private static long severity(ClusterStatus status, ProblemCode code) {
+        return status.problems().stream()
+                .filter(problem -> problem.code() == code)
+                .mapToLong(problem -> switch (problem.severity()) {
+                    case INFO -> 1;
+                    case WARNING -> 2;
+                    case CRITICAL -> 3;
+                })
+                .max()
+                .orElse(0);
     }
 }

@@ -80,5 +80,11 @@ class InMemoryAwaIT {
         awaiting().until(() -> registry.get("awa.quorum").gauge().value() == 0); // gauges share a recent status
         assertEquals(
                 1, registry.get("awa.problem").tag("code", "no-quorum").gauge().value());
+        assertEquals(
+                3,
+                registry.get("awa.problem.severity")
+                        .tag("code", "no-quorum")
+                        .gauge()
+                        .value());
     }
 }

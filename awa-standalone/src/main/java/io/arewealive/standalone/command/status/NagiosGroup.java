@@ -31,7 +31,7 @@ public final class NagiosGroup extends Group {
 
     @Command(
             name = "config",
-            description = "Print configuration objects for all nodes and for the cluster.",
+            description = "Print configuration objects for the cluster and its permanent nodes.",
             footer = {
                 "",
                 "The objects call check_awa with the SNMP settings in /etc/awa-snmp, a directory with an"
@@ -69,6 +69,9 @@ public final class NagiosGroup extends Group {
         @Override
         protected int execute(Server server) {
             ClusterStatus status = server.status();
+            if (hosts.isEmpty() && NagiosObjects.needsHosts(status)) {
+                shell().print("# The next deployment may end these addresses. Give a name that stays with --hosts.");
+            }
             var objects = NagiosObjects.of(status, hosts);
             shell().print(icinga ? objects.icinga() : objects.nagios());
             return Exit.DONE;

@@ -13,6 +13,7 @@ import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The metrics of leaderships, jobs, packages, services and checks. The label of their names is not {@code job}, which Prometheus sets. */
 final class WorkMetrics {
@@ -26,7 +27,7 @@ final class WorkMetrics {
     static void add(Exposition out, ClusterStatus status) {
         addLeaderships(out, status);
         addLastRuns(out, status.schedules());
-        addJobs(out, status.jobs());
+        addJobs(out, status.jobs(), status.failingJobs());
         addPackages(out, status);
         addServices(out, status.sections().of(Section.SERVICES));
         addChecks(out, status.sections().of(Section.CHECKS));
@@ -49,7 +50,9 @@ final class WorkMetrics {
         jobs.forEach(job -> out.timestamp(Optional.of(job.began()), NAME, job.name()));
     }
 
-    private static void addJobs(Exposition out, List<JobStatus> jobs) {
+    private static void addJobs(Exposition out, List<JobStatus> jobs, Set<String> failing) {
+        out.gauge("awa_job_failing", "1 if a job has not succeeded since it failed, unless it is paused.");
+        jobs.forEach(job -> out.sample(failing.contains(job.name()), NAME, job.name()));
         out.gauge("awa_job_state_info", "The state of a job, as a label.");
         jobs.forEach(job -> out.sample(1, NAME, job.name(), STATE, Words.of(job.state())));
         out.gauge("awa_job_last_success_timestamp_seconds", "When the last successful run of a job ended.");

@@ -8,10 +8,14 @@ import io.arewealive.http.ExampleClusters;
 import io.arewealive.http.testkit.Programs;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +25,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MetricsIT {
 
     private static final Path SHARE = Path.of("../../awa-standalone/src/dist/share/prometheus");
+    private static final String OF_THE_STARTER = "awa_problem_severity";
     private static final Pattern NAME = Pattern.compile("\\bawa_[a-z_]+");
 
     private final ExampleCluster cluster = ExampleClusters.withOutage(30);
@@ -90,10 +96,59 @@ class MetricsIT {
         Programs.promtool("", "test", "rules", "src/test/resources/alerts-test.yml");
     }
 
+    /** Each code has a cluster of two nodes, for the metrics of the HTTP port and for those of the starter. */
+    @ParameterizedTest
+    @EnumSource
+    void everyWarningAndCriticalProblemFiresOnceForItsCluster(Severity severity, @TempDir Path directory)
+            throws Exception {
+        List<String> series = new ArrayList<>();
+        List<String> alerts = new ArrayList<>();
+        for (ProblemCode code : ProblemCode.values()) {
+            var affected = new ExampleCluster(2);
+            affected.add(new Problem(code, severity, "something", "is wrong", "mend it"));
+            for (String node : List.of("a", "b")) {
+                Metrics.of(affected.awa())
+                        .replace("orders", "http-" + code.word())
+                        .replace("db-1", node)
+                        .lines()
+                        .filter(line -> line.matches("awa_(problem|quorum)\\{.*"))
+                        .forEach(series::add);
+                String labels = "cluster=\"starter-" + code.word() + "\",instance=\"" + node + "\"";
+                series.add("awa_quorum{" + labels + "} 1");
+                series.add("awa_problem{" + labels + ",code=\"" + code.word() + "\"} 1");
+                series.add("awa_problem_severity{" + labels + ",code=\"" + code.word() + "\"} "
+                        + (List.of(Severity.values()).indexOf(severity) + 1));
+            }
+            ProblemCode named =
+                    code == ProblemCode.NODE_OFFLINE && severity == Severity.WARNING ? ProblemCode.INSTANCE_LOST : code;
+            for (String source : severity == Severity.INFO ? List.<String>of() : List.of("http-", "starter-")) {
+                alerts.add("{labels: '{cluster=\"%s\",code=\"%s\",severity=\"%s\"}', value: 1}"
+                        .formatted(source + code.word(), named.word(), severity.word()));
+            }
+        }
+        series.replaceAll(line -> line.replaceAll("(.*) (\\d+)", "{series: '$1', values: '$2+0x3'}"));
+        Path test = Files.writeString(directory.resolve("test.yml"), """
+        rule_files: ['%s']
+        tests:
+          - interval: 1m
+            input_series: %s
+            promql_expr_test:
+              - expr: count by (cluster, code, severity) (ALERTS{alertstate="firing"})
+                eval_time: 3m
+                exp_samples: %s
+        """.formatted(
+                        SHARE.resolve("awa-alerts.yml").toAbsolutePath(), series, alerts));
+
+        Programs.promtool("", "test", "rules", test.toString());
+    }
+
     @Test
     void rulesAndDashboardUseOnlyMetricsThatExist() throws Exception {
         for (String file : List.of("awa-alerts.yml", "awa-dashboard.json")) {
-            assertEquals(List.of(), missing(Files.readString(SHARE.resolve(file)), Metrics.of(cluster.awa())), file);
+            assertEquals(
+                    List.of(),
+                    missing(Files.readString(SHARE.resolve(file)), Metrics.of(cluster.awa()) + OF_THE_STARTER),
+                    file);
         }
     }
 
