@@ -26,7 +26,7 @@ def request_values(gateway, request):
 def main():
     gateway, jmx, user, password, template = sys.argv[1:]
     text = open(template, encoding="utf-8").read()
-    keys = [key.replace("''", "'") for key in re.findall(r"^\s+key: '(.*)'$", text, re.M)]
+    keys = [key.replace("''", "'") for key in re.findall(r"^\s+key: '(jmx(?:\.discovery)?\[.*)'$", text, re.M)]
     base = {
         "request": "java gateway jmx",
         "jmx_endpoint": f"service:jmx:rmi:///jndi/rmi://{jmx}/jmxrmi",

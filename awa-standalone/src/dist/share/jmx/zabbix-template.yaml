@@ -1,35 +1,149 @@
-# For Zabbix 6.0 and newer, over its Java gateway and the JMX port of a server (awa.jmx.port); the user needs the role monitor.
+# For Zabbix 6.0 and newer, over its Java gateway and the JMX port of a server (awa.jmx.port) or an application (docs/monitoring.md).
 zabbix_export:
   version: '6.0'
-  date: '2026-11-28T00:00:00Z'
+  date: '2026-12-29T00:00:00Z'
   groups:
-    -
-      uuid: a571c0d144b14fd4a87a9d9b2aa9fcd6
+    - uuid: a571c0d144b14fd4a87a9d9b2aa9fcd6
       name: Templates/Applications
   templates:
-    -
-      uuid: 846acf2238ac4d77ab09ca7505ce1e3a
+    - uuid: 846acf2238ac4d77ab09ca7505ce1e3a
       template: 'AWA by JMX'
       name: 'AWA by JMX'
-      description: 'The status of an AWA cluster, as reported by one of its servers. Link this template to each host that runs a server.'
+      description: 'The status of an AWA cluster, as reported by one of its nodes. If you link it to several hosts of a cluster, see the macro AWA.PROBLEMS.'
       groups:
-        -
-          name: Templates/Applications
+        - name: Templates/Applications
+      items:
+        - uuid: 811a38c2f3a2427e94b509b3956cbb58
+          name: 'AWA: alarms'
+          type: JMX
+          key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+          delay: 30s
+          history: '0'
+          trends: '0'
+          value_type: TEXT
+          jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
+          username: '{$AWA.JMX.USER}'
+          password: '{$AWA.JMX.PASSWORD}'
+          description: 'A line KEY=TEXT for each alarm. The key * stands for all others; it is missing while the node does not know the cluster, so that alarms keep their state.'
+          preprocessing:
+            - type: JAVASCRIPT
+              parameters:
+                - |
+                  // Returns the alarms that have a trigger for the problem, and otherwise that of its code.
+                  function keysOf(code, severity, subject, bean) {
+                    if (code === 'no-quorum') return ['quorum'];
+                    if (code === 'node-offline' && severity === 'critical') return ['offline', 'node ' + subject];
+                    if (code === 'node-left') return ['left'];
+                    if (code === 'node-behind' && bean.Synced !== 'true') return ['synced'];
+                    if ('{$AWA.PROBLEMS}' === 'own' && subject !== bean.Viewer) return [];
+                    return ['code ' + (code === 'node-offline' ? 'instance-lost' : code)]; // its code a few seconds later
+                  }
+
+                  var beans = {}, lines = [], codes = [], count = 0;
+                  JSON.parse(value).forEach(function (attribute) {
+                    (beans[attribute.object] = beans[attribute.object] || {})[attribute.name] = attribute.value;
+                  });
+                  Object.keys(beans).forEach(function (name) {
+                    var bean = beans[name], hasQuorum = bean.Quorum === 'true', alarms = {}, causes = [], inMaintenance = false;
+                    bean.Report.split('\n').forEach(function (line) {
+                      var fields = line.split('\t'), code = fields[0], severity = fields[1], subject = fields[2];
+                      if (!severity) codes.push({'{#CLUSTER}': bean.Name, '{#CODE}': code});
+                      if (code === 'maintenance' && subject === 'cluster') inMaintenance = true;
+                      if (!severity || severity === 'info') return;
+                      var text = subject + ': ' + fields[3] + ' [' + code + ']; ' + fields[4];
+                      count++;
+                      if (!hasQuorum && severity !== 'critical') causes.push(text);
+                      else keysOf(code, severity, subject, bean).forEach(function (key) { alarms[key] = alarms[key] || severity + ': ' + text; });
+                    });
+                    if (!hasQuorum && !inMaintenance) alarms.quorum = [alarms.quorum || 'critical: no quorum'].concat(causes.slice(0, 2)).join('. ');
+                    alarms.quorum = alarms.quorum || 'ok';
+                    if (hasQuorum && bean.Synced === 'true') alarms['*'] = 'ok';
+                    Object.keys(alarms).forEach(function (key) { lines.push(bean.Name + ' ' + key + '=' + alarms[key]); });
+                  });
+                  // An earlier version has no such bean. Its triggers then follow the states alone.
+                  return lines.length ? lines.concat('count=' + count, 'codes=' + JSON.stringify(codes)).join('\n') : 'no bean=unknown\ncount=0\ncodes=[]';
+        - uuid: 30d06434899b41059170c8f67a9b36b2
+          name: 'AWA: warnings and critical problems'
+          type: DEPENDENT
+          key: awa.problem.count
+          delay: '0'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^count=(.*)'
+                - \1
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+          triggers:
+            - uuid: d2477cec10b24efbbbf7e52305363228
+              expression: 'nodata(/AWA by JMX/awa.problem.count,3m)=1 and "{$AWA.PROBLEMS}"<>"own"'
+              name: 'AWA: the JMX port does not answer'
+              priority: WARNING
       discovery_rules:
-        -
-          uuid: 5859e5c68887497092e3d17e91d088ed
+        - uuid: 166b980adbab48e1abc2c60eddd03aa9
+          name: 'AWA: codes of problems'
+          type: DEPENDENT
+          key: awa.code.discovery
+          delay: '0'
+          lifetime: 30d
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^codes=(.*)'
+                - \1
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+          item_prototypes:
+            - uuid: e5c716ea51af42d3a7657344cea93527
+              name: 'Cluster {#CLUSTER} problem {#CODE}'
+              type: DEPENDENT
+              key: 'awa.problem[{#CLUSTER},{#CODE}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:{#CLUSTER} code {#CODE}|{#CLUSTER} \*)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+              trigger_prototypes:
+                - uuid: c5b8aad4c6a24acca184699702425704
+                  expression: 'count(/AWA by JMX/awa.problem[{#CLUSTER},{#CODE}],#2,"regexp","^warning")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by JMX/awa.problem[{#CLUSTER},{#CODE}],#2,"regexp","^warning")=0'
+                  name: 'Cluster {#CLUSTER}: warning {#CODE}'
+                  event_name: 'Cluster {#CLUSTER}: {ITEM.VALUE}'
+                  opdata: '{ITEM.LASTVALUE1}'
+                  priority: WARNING
+                  description: 'The manual explains it: troubleshooting.md#{#CODE}'
+                - uuid: 05c9b23ebf4c41e08bd61b045a0195b5
+                  expression: 'count(/AWA by JMX/awa.problem[{#CLUSTER},{#CODE}],#2,"regexp","^critical")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by JMX/awa.problem[{#CLUSTER},{#CODE}],#2,"regexp","^critical")=0'
+                  name: 'Cluster {#CLUSTER}: critical problem {#CODE}'
+                  event_name: 'Cluster {#CLUSTER}: {ITEM.VALUE}'
+                  opdata: '{ITEM.LASTVALUE1}'
+                  priority: HIGH
+                  description: 'The manual explains it: troubleshooting.md#{#CODE}'
+        - uuid: 5859e5c68887497092e3d17e91d088ed
           name: 'Clusters'
           type: JMX
           key: 'jmx.discovery[beans,"io.arewealive:type=Cluster,*"]'
-          delay: 5m
-          lifetime: '0'
+          delay: 1m
+          lifetime: 7d
           jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
           username: '{$AWA.JMX.USER}'
           password: '{$AWA.JMX.PASSWORD}'
           description: 'The clusters that the process belongs to, usually one.'
           item_prototypes:
-            -
-              uuid: 74f3540f4ee44a309bfc5c561c0b97e2
+            - uuid: 74f3540f4ee44a309bfc5c561c0b97e2
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: quorum'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Quorum]'
@@ -39,22 +153,29 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: '1 if a majority of the voters follows a leader; without one nothing can be changed.'
               preprocessing:
-                -
-                  type: BOOL_TO_DECIMAL
+                - type: BOOL_TO_DECIMAL
                   parameters:
                     - ''
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-              trigger_prototypes:
-                -
-                  uuid: 673946a334e24424b3adc5fed2699379
-                  expression: 'last(/AWA by JMX/jmx["{#JMXOBJ}",Quorum])=0'
-                  name: 'Cluster {#JMXCLUSTER}: no quorum, as {#JMXNODE} sees it'
-                  priority: DISASTER
-            -
-              uuid: efbf86981e7c419f9dc7a678d026068b
+            - uuid: 61661a6584ef4ea88a27737ee098f290
+              name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: alarm of the quorum'
+              type: DEPENDENT
+              key: 'awa.quorum.alarm[{#JMXCLUSTER},{#JMXNODE}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:{#JMXCLUSTER} quorum|{#JMXCLUSTER} \*|no bean)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+            - uuid: efbf86981e7c419f9dc7a678d026068b
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: synced'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Synced]'
@@ -64,22 +185,29 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: '1 if this node has caught up and follows a leader.'
               preprocessing:
-                -
-                  type: BOOL_TO_DECIMAL
+                - type: BOOL_TO_DECIMAL
                   parameters:
                     - ''
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-              trigger_prototypes:
-                -
-                  uuid: 250a4da31a924ea086d81d342d7a00e3
-                  expression: 'max(/AWA by JMX/jmx["{#JMXOBJ}",Synced],2m)=0'
-                  name: 'Cluster {#JMXCLUSTER}: {#JMXNODE} is not synced'
-                  priority: WARNING
-            -
-              uuid: 03d83638eb5f43cc9be6d193098395bd
+            - uuid: fd40dcd45b584c8a80aeabd1601a337c
+              name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: alarm of synchronization'
+              type: DEPENDENT
+              key: 'awa.synced.alarm[{#JMXCLUSTER},{#JMXNODE}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:{#JMXCLUSTER} synced|{#JMXCLUSTER} \*|no bean)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+            - uuid: 03d83638eb5f43cc9be6d193098395bd
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: leader'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Leader]'
@@ -91,11 +219,9 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Name of the leader of the replicated log; empty if none is known.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: e8f2bdffb7bb447da9dbe38340de1079
+            - uuid: e8f2bdffb7bb447da9dbe38340de1079
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: table version'
               type: JMX
               key: 'jmx["{#JMXOBJ}",TableVersion]'
@@ -105,11 +231,9 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Number of changes applied to the node table.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: f4098fa4b5ed4f1b89ec4f33306b892c
+            - uuid: f4098fa4b5ed4f1b89ec4f33306b892c
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: term'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Term]'
@@ -119,11 +243,9 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Term of the replicated log; it increases with every election.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: feb2571c5c00434684d242ee1686699f
+            - uuid: feb2571c5c00434684d242ee1686699f
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: worst problem'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Severity]'
@@ -135,11 +257,9 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'info, warning or critical.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: 5fe5fc0644fa4470bf8b7f1ac03fa3d1
+            - uuid: 5fe5fc0644fa4470bf8b7f1ac03fa3d1
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes total'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesTotal]'
@@ -149,11 +269,9 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: total.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: f77d470d1ef94e6ab2ebf04bc5d3f9c9
+            - uuid: f77d470d1ef94e6ab2ebf04bc5d3f9c9
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes online'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesOnline]'
@@ -163,11 +281,9 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: online.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: 23d995b3748b4ba98d5ffc94b1a928ca
+            - uuid: 23d995b3748b4ba98d5ffc94b1a928ca
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes suspect'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesSuspect]'
@@ -177,11 +293,9 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: suspect.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: 07698838702e467b96ff7ae8e0d7cfd5
+            - uuid: 07698838702e467b96ff7ae8e0d7cfd5
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes offline'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesOffline]'
@@ -191,17 +305,25 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: offline.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-              trigger_prototypes:
-                -
-                  uuid: 6097eba97ba54a53a367e48738ba3c35
-                  expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesOffline],30s)>0'
-                  name: 'Cluster {#JMXCLUSTER}: {ITEM.LASTVALUE1} nodes offline, as {#JMXNODE} sees it'
-                  priority: HIGH
-            -
-              uuid: a28a17641c0d43ef9f4311ee5d2fa8b1
+            - uuid: e717e30d2f30445b9d2f9fb9e450318d
+              name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: alarm of offline nodes'
+              type: DEPENDENT
+              key: 'awa.offline.alarm[{#JMXCLUSTER},{#JMXNODE}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:{#JMXCLUSTER} offline|{#JMXCLUSTER} \*|no bean)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+            - uuid: a28a17641c0d43ef9f4311ee5d2fa8b1
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes left'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesLeft]'
@@ -211,17 +333,25 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: left.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-              trigger_prototypes:
-                -
-                  uuid: 077395aef1c4473eadd58e7c98cf6156
-                  expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesLeft],30s)>0'
-                  name: 'Cluster {#JMXCLUSTER}: {ITEM.LASTVALUE1} nodes left, as {#JMXNODE} sees it'
-                  priority: WARNING
-            -
-              uuid: 12d88305d2f54525b97c0f140a859525
+            - uuid: 8d11fa4751e6482fa8de62a9736e3853
+              name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: alarm of stopped nodes'
+              type: DEPENDENT
+              key: 'awa.left.alarm[{#JMXCLUSTER},{#JMXNODE}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:{#JMXCLUSTER} left|{#JMXCLUSTER} \*|no bean)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+            - uuid: 12d88305d2f54525b97c0f140a859525
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes unknown'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesUnknown]'
@@ -231,23 +361,53 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: unknown.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-        -
-          uuid: 89ca11b58b464d909790ddd9a553a363
+          trigger_prototypes:
+            - uuid: 673946a334e24424b3adc5fed2699379
+              expression: 'last(/AWA by JMX/jmx["{#JMXOBJ}",Quorum])=0 and count(/AWA by JMX/awa.quorum.alarm[{#JMXCLUSTER},{#JMXNODE}],#2,"ne","ok")=2'
+              name: 'Cluster {#JMXCLUSTER}: no quorum, as {#JMXNODE} sees it'
+              priority: DISASTER
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'find(/AWA by JMX/awa.quorum.alarm[{#JMXCLUSTER},{#JMXNODE}],,"regexp","^(ok|unknown)$")=1'
+              opdata: '{ITEM.LASTVALUE2}'
+              manual_close: 'YES'
+            - uuid: 250a4da31a924ea086d81d342d7a00e3
+              expression: 'max(/AWA by JMX/jmx["{#JMXOBJ}",Synced],2m)=0 and last(/AWA by JMX/awa.synced.alarm[{#JMXCLUSTER},{#JMXNODE}])<>"ok"'
+              name: 'Cluster {#JMXCLUSTER}: {#JMXNODE} is not synced'
+              priority: WARNING
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'find(/AWA by JMX/awa.synced.alarm[{#JMXCLUSTER},{#JMXNODE}],,"regexp","^(ok|unknown)$")=1'
+              opdata: '{ITEM.LASTVALUE2}'
+              manual_close: 'YES'
+            - uuid: 6097eba97ba54a53a367e48738ba3c35
+              expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesOffline],30s)>0 and last(/AWA by JMX/awa.offline.alarm[{#JMXCLUSTER},{#JMXNODE}])<>"ok"'
+              name: 'Cluster {#JMXCLUSTER}: {ITEM.LASTVALUE1} nodes offline, as {#JMXNODE} sees it'
+              priority: HIGH
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'find(/AWA by JMX/awa.offline.alarm[{#JMXCLUSTER},{#JMXNODE}],,"regexp","^(ok|unknown)$")=1'
+              opdata: '{ITEM.LASTVALUE2}'
+              manual_close: 'YES'
+            - uuid: 077395aef1c4473eadd58e7c98cf6156
+              expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesLeft],30s)>0 and last(/AWA by JMX/awa.left.alarm[{#JMXCLUSTER},{#JMXNODE}])<>"ok"'
+              name: 'Cluster {#JMXCLUSTER}: {ITEM.LASTVALUE1} nodes left, as {#JMXNODE} sees it'
+              priority: WARNING
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'find(/AWA by JMX/awa.left.alarm[{#JMXCLUSTER},{#JMXNODE}],,"regexp","^(ok|unknown)$")=1'
+              opdata: '{ITEM.LASTVALUE2}'
+              manual_close: 'YES'
+        - uuid: 89ca11b58b464d909790ddd9a553a363
           name: 'Nodes'
           type: JMX
           key: 'jmx.discovery[beans,"io.arewealive:type=Node,*"]'
-          delay: 5m
-          lifetime: '0'
+          delay: 1m
+          lifetime: 7d
           jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
           username: '{$AWA.JMX.USER}'
           password: '{$AWA.JMX.PASSWORD}'
           description: 'The nodes of the table that have a bean of their own.'
           item_prototypes:
-            -
-              uuid: 9dc61b5686234c82857728c14381ecc8
+            - uuid: 9dc61b5686234c82857728c14381ecc8
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: status'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Status]'
@@ -259,17 +419,25 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'online, suspect, offline, left or unknown.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-              trigger_prototypes:
-                -
-                  uuid: ab9ea5682741432e8631541c1d5388a0
-                  expression: 'last(/AWA by JMX/jmx["{#JMXOBJ}",Status])="offline"'
-                  name: 'Node {#JMXNAME} is offline, as {#JMXNODE} sees it'
-                  priority: HIGH
-            -
-              uuid: 8f4f77fcb1284b0795e6e8f7424e082e
+            - uuid: 39aca4e1bfdc450dbe33a85f671ab6ed
+              name: 'Node {#JMXNAME} seen by {#JMXNODE}: alarm'
+              type: DEPENDENT
+              key: 'awa.node.alarm[{#JMXCLUSTER},{#JMXNODE},{#JMXNAME}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:{#JMXCLUSTER} node {#JMXNAME}|{#JMXCLUSTER} \*|no bean)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+            - uuid: 8f4f77fcb1284b0795e6e8f7424e082e
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: reason'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Reason]'
@@ -281,11 +449,9 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Why it is in this state.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: 3e1bcb2ae6c643a7b8a8c55b8190fbfa
+            - uuid: 3e1bcb2ae6c643a7b8a8c55b8190fbfa
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: latency'
               type: JMX
               key: 'jmx["{#JMXOBJ}",LatencyMillis]'
@@ -297,21 +463,17 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Round-trip time to the node.'
               preprocessing:
-                -
-                  type: NOT_MATCHES_REGEX
+                - type: NOT_MATCHES_REGEX
                   parameters:
                     - NaN
                   error_handler: DISCARD_VALUE
-                -
-                  type: MULTIPLIER
+                - type: MULTIPLIER
                   parameters:
                     - '0.001'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: 1c5a26d0f47a437bac6012c03d9266ce
+            - uuid: 1c5a26d0f47a437bac6012c03d9266ce
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: lag'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Lag]'
@@ -322,11 +484,9 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Changes of the table that it is behind; -1 if not known.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
-            -
-              uuid: 93090fd422ab4a64988fe830c6f53721
+            - uuid: 93090fd422ab4a64988fe830c6f53721
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: uptime'
               type: JMX
               key: 'jmx["{#JMXOBJ}",UptimeSeconds]'
@@ -338,15 +498,24 @@ zabbix_export:
               password: '{$AWA.JMX.PASSWORD}'
               description: 'How long its process has been up; -1 if not known.'
               tags:
-                -
-                  tag: component
+                - tag: component
                   value: awa
+          trigger_prototypes:
+            - uuid: ab9ea5682741432e8631541c1d5388a0
+              expression: 'last(/AWA by JMX/jmx["{#JMXOBJ}",Status])="offline" and last(/AWA by JMX/awa.node.alarm[{#JMXCLUSTER},{#JMXNODE},{#JMXNAME}])<>"ok"'
+              name: 'Node {#JMXNAME} is offline, as {#JMXNODE} sees it'
+              priority: HIGH
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'find(/AWA by JMX/awa.node.alarm[{#JMXCLUSTER},{#JMXNODE},{#JMXNAME}],,"regexp","^(ok|unknown)$")=1'
+              opdata: '{ITEM.LASTVALUE2}'
+              manual_close: 'YES'
       macros:
-        -
-          macro: '{$AWA.JMX.USER}'
+        - macro: '{$AWA.PROBLEMS}'
+          value: all
+          description: 'all, or own for only the problems that name this node. Keep all on one host of each cluster.'
+        - macro: '{$AWA.JMX.USER}'
           value: zabbix
           description: 'A user of awa.jmx.users with the role monitor.'
-        -
-          macro: '{$AWA.JMX.PASSWORD}'
+        - macro: '{$AWA.JMX.PASSWORD}'
           type: SECRET_TEXT
           description: 'Its password.'

@@ -1,8 +1,8 @@
 # Zabbix 6.0 and later: the cluster by SNMP. Give the first template to one host for each cluster, whose SNMP interface is an agent of AWA, and the second
-# one to a host for each other server (docs/snmp.md).
+# one to a host for each other server (docs/monitoring.md).
 zabbix_export:
   version: '6.0'
-  date: '2026-12-22T00:00:00Z'
+  date: '2026-12-29T00:00:00Z'
   groups:
     - uuid: a571c0d144b14fd4a87a9d9b2aa9fcd6
       name: Templates/Applications
@@ -37,14 +37,6 @@ zabbix_export:
           description: 'Whether the viewer knows a leader that has a quorum.'
           valuemap:
             name: 'AWA truth'
-          triggers:
-            - uuid: a884fcd3d908434588d473d3b7972383
-              expression: 'last(/AWA by SNMP/awa.cluster.quorum)=2'
-              name: 'AWA: no quorum'
-              priority: HIGH
-              dependencies:
-                - name: 'AWA: no server answers'
-                  expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
         - uuid: 46142b48ee264bdc884b07b74a5980bb
           name: 'AWA: leader'
           type: SNMP_AGENT
@@ -138,25 +130,6 @@ zabbix_export:
           delay: 30s
           valuemap:
             name: 'AWA severity'
-          triggers:
-            - uuid: bb3da7b8c24c42e381c99e3e1d5973e3
-              expression: 'last(/AWA by SNMP/awa.cluster.severity)=3'
-              name: 'AWA: the cluster has a critical problem'
-              priority: AVERAGE
-              dependencies:
-                - name: 'AWA: no quorum'
-                  expression: 'last(/AWA by SNMP/awa.cluster.quorum)=2'
-                - name: 'AWA: no server answers'
-                  expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
-            - uuid: dda7617c51e145ad8225e33553b41d7d
-              expression: 'last(/AWA by SNMP/awa.cluster.severity)=2'
-              name: 'AWA: the cluster has a warning'
-              priority: WARNING
-              dependencies:
-                - name: 'AWA: no quorum'
-                  expression: 'last(/AWA by SNMP/awa.cluster.quorum)=2'
-                - name: 'AWA: no server answers'
-                  expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
         - uuid: c4f9b8280d6748cf8f0b6f1272bc2659
           name: 'AWA: worst problem'
           type: SNMP_AGENT
@@ -165,6 +138,116 @@ zabbix_export:
           delay: 30s
           trends: '0'
           value_type: CHAR
+          preprocessing:
+            - type: JAVASCRIPT
+              parameters:
+                - |
+                  // Without the MIB, a text that is not ASCII arrives as hexadecimal bytes.
+                  function decoded(text) {
+                    if (/[^0-9A-F\s]/.test(text) || !/^..\s/.test(text)) return text;
+                    try {
+                      return decodeURIComponent(text.replace(/\s/g, '').replace(/../g, '%$&'));
+                    } catch (notUtf8) {
+                      return text;
+                    }
+                  }
+                  return decoded(value);
+        - uuid: 37fb4025508d4338904a79a693e36890
+          name: 'AWA: alarms'
+          type: SNMP_AGENT
+          snmp_oid: 'discovery[{#CODE},{$AWA.ROOT}.1.12.1.2,{#SEVERITY},{$AWA.ROOT}.1.12.1.3,{#SUBJECT},{$AWA.ROOT}.1.12.1.4,{#MESSAGE},{$AWA.ROOT}.1.12.1.5,{#REMEDY},{$AWA.ROOT}.1.12.1.6,{#KNOWN},{$AWA.ROOT}.1.13.1.2,{#QUORUM},{$AWA.ROOT}.1.1.3,{#SYNCED},{$AWA.ROOT}.1.1.12]'
+          key: awa.alarms
+          delay: 30s
+          history: '0'
+          trends: '0'
+          value_type: TEXT
+          description: 'A line KEY=TEXT for each alarm. The key * stands for all others; it is missing while the node does not know the cluster, so that alarms keep their state.'
+          preprocessing:
+            - type: JAVASCRIPT
+              parameters:
+                - |
+                  // Without the MIB, a text that is not ASCII arrives as hexadecimal bytes.
+                  function decoded(text) {
+                    if (/[^0-9A-F\s]/.test(text) || !/^..\s/.test(text)) return text;
+                    try {
+                      return decodeURIComponent(text.replace(/\s/g, '').replace(/../g, '%$&'));
+                    } catch (notUtf8) {
+                      return text;
+                    }
+                  }
+
+                  // Returns the alarm of a node, job, package or service if that has a trigger for the problem, and otherwise that of its code.
+                  function keyOf(code, severity, subject) {
+                    if (code === 'no-quorum') return 'quorum';
+                    if (code === 'node-offline' && severity === 'warning') return 'code instance-lost'; // its code a few seconds later
+                    if (/^node-(offline|suspect|left)$/.test(code)) return 'node ' + subject;
+                    if (/^(job-(failed|lost|overdue|hanging)|package-(not-running|not-stopped|failed))$/.test(code)) return subject;
+                    return code === 'service-down' && severity === 'critical' ? subject : 'code ' + code;
+                  }
+
+                  var rows = JSON.parse(value), alarms = {}, codes = {}, causes = [], count = 0, inMaintenance = false;
+                  var cluster = rows.filter(function (row) { return row['{#QUORUM}']; })[0];
+                  if (!cluster) throw 'The agent has no objects of AWA. Check the macro AWA.ROOT.';
+                  var hasQuorum = cluster['{#QUORUM}'] === '1';
+                  rows.forEach(function (row) {
+                    var code = row['{#CODE}'], severity = {2: 'warning', 3: 'critical'}[row['{#SEVERITY}']], subject = decoded(row['{#SUBJECT}'] || '');
+                    if (row['{#KNOWN}']) codes[row['{#KNOWN}']] = true;
+                    if (code === 'maintenance' && subject === 'cluster') inMaintenance = true;
+                    if (!code || !severity) return;
+                    var key = keyOf(code, severity, subject), text = subject + ' [' + code + ']';
+                    if (++count <= 100) text = subject + ': ' + decoded(row['{#MESSAGE}'] || '') + ' [' + code + ']; ' + decoded(row['{#REMEDY}'] || '');
+                    if (/^code /.test(key)) codes[key.slice(5)] = true;
+                    if (hasQuorum || severity === 'critical') alarms[key] = alarms[key] || severity + ': ' + text;
+                    else causes.push(text);
+                  });
+                  if (!hasQuorum && !inMaintenance) alarms.quorum = [alarms.quorum || 'critical: no quorum'].concat(causes.slice(0, 2)).join('. ');
+                  alarms.quorum = alarms.quorum || 'ok';
+                  if (hasQuorum && cluster['{#SYNCED}'] === '1') {
+                    if (!alarms['code more-problems']) alarms['service *'] = 'ok';
+                    alarms['*'] = 'ok';
+                  }
+                  alarms.count = String(count);
+                  alarms.codes = JSON.stringify(Object.keys(codes).sort().map(function (code) { return {'{#CODE}': code}; }));
+                  return Object.keys(alarms).map(function (key) { return (key + '=' + alarms[key]).replace(/\s+/g, ' '); }).join('\n');
+        - uuid: 2a675cd70e154fa282e9fe2e3dd7ea28
+          name: 'AWA: warnings and critical problems'
+          type: DEPENDENT
+          key: awa.problem.count
+          delay: '0'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^count=(.*)'
+                - \1
+          master_item:
+            key: 'awa.alarms'
+        - uuid: c69ed7c65ada438da9dea33a942b1d90
+          name: 'AWA: alarm of the quorum'
+          type: DEPENDENT
+          key: 'awa.quorum.alarm'
+          delay: '0'
+          history: 7d
+          trends: '0'
+          value_type: TEXT
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^(?:quorum)=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'awa.alarms'
+          triggers:
+            - uuid: a884fcd3d908434588d473d3b7972383
+              expression: 'count(/AWA by SNMP/awa.quorum.alarm,#2,"regexp","^(warning|critical)")=2'
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'count(/AWA by SNMP/awa.quorum.alarm,#2,"regexp","^(warning|critical)")=0'
+              name: 'AWA: no quorum'
+              opdata: '{ITEM.LASTVALUE1}'
+              priority: HIGH
+              dependencies:
+                - name: 'AWA: no server answers'
+                  expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
         - uuid: e26958eac9994401896e3f2590f07834
           name: 'AWA: notification awaNodeStatusChanged'
           type: SNMP_TRAP
@@ -254,13 +337,71 @@ zabbix_export:
           trends: '0'
           value_type: LOG
       discovery_rules:
+        - uuid: fa6ea938461d475ebaf018d8866de96a
+          name: 'AWA: codes of problems'
+          type: DEPENDENT
+          key: awa.code.discovery
+          delay: '0'
+          lifetime: 30d
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^codes=(.*)'
+                - \1
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
+          master_item:
+            key: 'awa.alarms'
+          item_prototypes:
+            - uuid: 4df0263241104907b96b57eec5025453
+              name: 'AWA problem {#CODE}'
+              type: DEPENDENT
+              key: 'awa.problem[{#CODE}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:code {#CODE}|\*)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'awa.alarms'
+              trigger_prototypes:
+                - uuid: 48461a4c077e425095c29ce28af383ae
+                  expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^warning")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^warning")=0'
+                  name: 'AWA: warning {#CODE}'
+                  event_name: 'AWA: {ITEM.VALUE}'
+                  opdata: '{ITEM.LASTVALUE1}'
+                  priority: WARNING
+                  description: 'The manual explains it: troubleshooting.md#{#CODE}'
+                  dependencies:
+                    - name: 'AWA: no server answers'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                - uuid: aef62938182d4780a91bfba59aeb48f0
+                  expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^critical")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^critical")=0'
+                  name: 'AWA: critical problem {#CODE}'
+                  event_name: 'AWA: {ITEM.VALUE}'
+                  opdata: '{ITEM.LASTVALUE1}'
+                  priority: HIGH
+                  description: 'The manual explains it: troubleshooting.md#{#CODE}'
+                  dependencies:
+                    - name: 'AWA: no server answers'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
         - uuid: 5fc66986828e40398a2a8892b7885d4c
           name: 'AWA: nodes'
           type: SNMP_AGENT
           snmp_oid: 'discovery[{#NAME},{$AWA.ROOT}.1.2.1.2]'
           key: awa.node.discovery
           delay: 1m
-          lifetime: '0'
+          lifetime: 7d
           item_prototypes:
             - uuid: cfbf1236f4b446008dd6b6d950dae56a
               name: 'AWA {#NAME}: status'
@@ -270,18 +411,33 @@ zabbix_export:
               delay: 30s
               valuemap:
                 name: 'AWA node status'
+            - uuid: 94d8e5c190ef4844827682dfed913aa2
+              name: 'AWA {#NAME}: alarm'
+              type: DEPENDENT
+              key: 'awa.node.alarm[{#NAME}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:node {#NAME}|\*)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'awa.alarms'
               trigger_prototypes:
-                - uuid: 4e4dc1fed7bd4b448feb49a35a0ca296
-                  expression: 'last(/AWA by SNMP/awa.node.status[{#NAME}])=4'
-                  name: 'AWA: {#NAME} is offline'
-                  priority: HIGH
+                - uuid: 109eed044536429e8371b1c8eca5e2d2
+                  expression: 'count(/AWA by SNMP/awa.node.alarm[{#NAME}],#2,"regexp","node-(suspect|left)]")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.node.alarm[{#NAME}],#2,"regexp","node-(suspect|left)]")=0'
+                  name: 'AWA: {#NAME} is suspect or has left'
+                  opdata: '{ITEM.LASTVALUE1}'
+                  priority: WARNING
                   dependencies:
                     - name: 'AWA: no server answers'
                       expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
-                - uuid: 109eed044536429e8371b1c8eca5e2d2
-                  expression: 'min(/AWA by SNMP/awa.node.status[{#NAME}],2m)=3 or last(/AWA by SNMP/awa.node.status[{#NAME}])=5'
-                  name: 'AWA: {#NAME} is suspect or has left'
-                  priority: WARNING
             - uuid: c1464fd6e16a43168fe5e10eb4102610
               name: 'AWA {#NAME}: role'
               type: SNMP_AGENT
@@ -330,6 +486,17 @@ zabbix_export:
               delay: 30s
               trends: '0'
               value_type: CHAR
+          trigger_prototypes:
+            - uuid: 4e4dc1fed7bd4b448feb49a35a0ca296
+              expression: 'find(/AWA by SNMP/awa.node.alarm[{#NAME}],,"like","node-offline]")=1 and last(/AWA by SNMP/awa.node.status[{#NAME}])=4'
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'count(/AWA by SNMP/awa.node.alarm[{#NAME}],#2,"regexp","node-offline]")=0'
+              name: 'AWA: {#NAME} is offline'
+              opdata: '{ITEM.LASTVALUE1}'
+              priority: HIGH
+              dependencies:
+                - name: 'AWA: no server answers'
+                  expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
           graph_prototypes:
             - uuid: 67193a4bc641419e86e0c37bd4216046
               name: 'AWA {#NAME}: latency'
@@ -344,7 +511,7 @@ zabbix_export:
           snmp_oid: 'discovery[{#NAME},{$AWA.ROOT}.1.6.1.2]'
           key: awa.service.discovery
           delay: 1m
-          lifetime: '0'
+          lifetime: 30d
           item_prototypes:
             - uuid: 0d612de665174d35b17659b1d19732f6
               name: 'AWA service {#NAME}: code'
@@ -354,10 +521,29 @@ zabbix_export:
               delay: 30s
               trends: '0'
               value_type: CHAR
+            - uuid: d459059f622b459bbd3352c36e07723b
+              name: 'AWA service {#NAME}: alarm'
+              type: DEPENDENT
+              key: 'awa.service.alarm[{#NAME}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:service {#NAME}|service \*)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'awa.alarms'
               trigger_prototypes:
                 - uuid: 28a36c750b974399a64ec4b62e8383bf
-                  expression: 'count(/AWA by SNMP/awa.service.code[{#NAME}],1m,"eq","000000")=0 and last(/AWA by SNMP/awa.service.code[{#NAME}])<>"000000"'
+                  expression: 'count(/AWA by SNMP/awa.service.alarm[{#NAME}],#2,"regexp","^critical")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.service.alarm[{#NAME}],#2,"regexp","^critical")=0'
                   name: 'AWA: service {#NAME} does not run'
+                  opdata: '{ITEM.LASTVALUE1}'
                   priority: HIGH
                   dependencies:
                     - name: 'AWA: no server answers'
@@ -376,7 +562,7 @@ zabbix_export:
           snmp_oid: 'discovery[{#NAME},{$AWA.ROOT}.1.9.1.2]'
           key: awa.package.discovery
           delay: 1m
-          lifetime: '0'
+          lifetime: 30d
           item_prototypes:
             - uuid: 204ad85dae714a9f88821c20a5893d3c
               name: 'AWA package {#NAME}: state'
@@ -386,24 +572,49 @@ zabbix_export:
               delay: 30s
               valuemap:
                 name: 'AWA package state'
+            - uuid: 695469d65bbb46b383bd4898921a152d
+              name: 'AWA package {#NAME}: alarm'
+              type: DEPENDENT
+              key: 'awa.package.alarm[{#NAME}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:package {#NAME}|\*)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'awa.alarms'
               trigger_prototypes:
                 - uuid: e446b9b16aa045e98ab894436fd9d583
-                  expression: 'max(/AWA by SNMP/awa.package.state[{#NAME}],1m)=1'
+                  expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-running]")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-running]")=0'
                   name: 'AWA: no node runs package {#NAME}'
+                  opdata: '{ITEM.LASTVALUE1}'
                   priority: HIGH
                   dependencies:
                     - name: 'AWA: no server answers'
                       expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
                 - uuid: 1f84e2ff68814625bac8eae4d4103610
-                  expression: 'last(/AWA by SNMP/awa.package.state[{#NAME}])=9'
+                  expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-stopped]")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-stopped]")=0'
                   name: 'AWA: package {#NAME} cannot be stopped'
+                  opdata: '{ITEM.LASTVALUE1}'
                   priority: HIGH
                   dependencies:
                     - name: 'AWA: no server answers'
                       expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
                 - uuid: b8c114d9ffb740528d09b7d1daad4a08
-                  expression: 'last(/AWA by SNMP/awa.package.state[{#NAME}])=4 or last(/AWA by SNMP/awa.package.state[{#NAME}])=7 or last(/AWA by SNMP/awa.package.state[{#NAME}])=8'
+                  expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=2 and count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-failed]")>0'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=0'
                   name: 'AWA: package {#NAME} is not well'
+                  opdata: '{ITEM.LASTVALUE1}'
                   priority: WARNING
                   dependencies:
                     - name: 'AWA: no server answers'
@@ -422,7 +633,7 @@ zabbix_export:
           snmp_oid: 'discovery[{#NAME},{$AWA.ROOT}.1.11.1.2]'
           key: awa.job.discovery
           delay: 1m
-          lifetime: '0'
+          lifetime: 30d
           item_prototypes:
             - uuid: cd59157bcb404aa097908c2fcd223339
               name: 'AWA job {#NAME}: state'
@@ -432,10 +643,29 @@ zabbix_export:
               delay: 30s
               valuemap:
                 name: 'AWA job state'
+            - uuid: 40f1b66966484b67a303183196516552
+              name: 'AWA job {#NAME}: alarm'
+              type: DEPENDENT
+              key: 'awa.job.alarm[{#NAME}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:schedule {#NAME}|\*)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'awa.alarms'
               trigger_prototypes:
                 - uuid: 5bcec878ed514316b9e7ce33bf7635e2
-                  expression: 'last(/AWA by SNMP/awa.job.state[{#NAME}])>=6 and last(/AWA by SNMP/awa.job.state[{#NAME}])<=9'
+                  expression: 'count(/AWA by SNMP/awa.job.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.job.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=0'
                   name: 'AWA: job {#NAME} has failed, is overdue or hangs'
+                  opdata: '{ITEM.LASTVALUE1}'
                   priority: WARNING
                   dependencies:
                     - name: 'AWA: no server answers'
@@ -633,6 +863,23 @@ zabbix_export:
           history: 2w
           trends: '0'
           value_type: LOG
+  triggers:
+    - uuid: bb3da7b8c24c42e381c99e3e1d5973e3
+      expression: 'count(/AWA by SNMP/awa.cluster.severity,#3,"eq","3")=3 and (max(/AWA by SNMP/awa.problem.count,#4)=0 or nodata(/AWA by SNMP/awa.problem.count,3m)=1)'
+      name: 'AWA: the cluster has a critical problem'
+      priority: AVERAGE
+      description: 'Raised only if the list of problems cannot be read. See the items "worst problem" and "alarms".'
+      dependencies:
+        - name: 'AWA: no server answers'
+          expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+    - uuid: dda7617c51e145ad8225e33553b41d7d
+      expression: 'count(/AWA by SNMP/awa.cluster.severity,#3,"eq","2")=3 and (max(/AWA by SNMP/awa.problem.count,#4)=0 or nodata(/AWA by SNMP/awa.problem.count,3m)=1)'
+      name: 'AWA: the cluster has a warning'
+      priority: WARNING
+      description: 'Raised only if the list of problems cannot be read. See the items "worst problem" and "alarms".'
+      dependencies:
+        - name: 'AWA: no server answers'
+          expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
   graphs:
     - uuid: 7e92f32e28ae4c1e895f641ce9365b3b
       name: 'AWA: nodes by state'

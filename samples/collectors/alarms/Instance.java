@@ -1,0 +1,52 @@
+import io.arewealive.Awa;
+import io.arewealive.failover.Schedule;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** An instance of an application. Arguments: cluster, name, address, port of the database. */
+final class Instance {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    public static void main(String[] args) throws Exception {
+        var database = new PGSimpleDataSource();
+        database.setUrl("jdbc:postgresql://127.0.0.1:" + args[3] + "/postgres?user=postgres");
+        Awa awa = Awa.builder()
+                .cluster(args[0])
+                .name(args[1])
+                .database(database)
+                .set("awa.data", args[1])
+                .set("awa.store", "none")
+                .set("awa.bind", args[2])
+                .set("awa.http.bind", args[2])
+                .set("awa.http.port", "7880")
+                .set("awa.snmp.enabled", "true")
+                .set("awa.snmp.bind", args[2])
+                .set("awa.snmp.users.monitor.auth-password", "look-at-me")
+                .set("awa.snmp.users.monitor.priv-password", "and-not-at-this")
+                .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(awa::close));
+        if (!awa.awaitJoined(MINUTE)) {
+            throw new IllegalStateException(awa.status().problems().toString());
+        }
+        if (Boolean.getBoolean("maintenance")) {
+            var maintenance = awa.maintenance();
+            maintenance
+                    .begin(maintenance.newCommandId(), Optional.of(awa.id()), Duration.ofHours(1), "", MINUTE)
+                    .orElseThrow();
+        } else {
+            awa.schedule("report", Schedule.every(MINUTE), due -> report(Path.of(args[0] + ".fails")));
+        }
+        System.out.println("READY");
+        Thread.currentThread().join();
+    }
+
+    private static void report(Path failureMarker) throws InterruptedException {
+        if (Files.exists(failureMarker)) {
+            Thread.sleep(MINUTE.dividedBy(2).toMillis());
+            throw new IllegalStateException("the table \"Auftr\u00e4ge\" is missing");
+        }
+    }
+}

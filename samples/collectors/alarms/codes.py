@@ -1,0 +1,78 @@
+"""Shows every problem code to both Zabbix templates at once, with shorter intervals."""
+
+import re
+import shutil
+
+from consoles import TEMPLATES, Zabbix
+from lab import Lab, Postgres, wait
+
+
+def open_problems(kind: str) -> list[str]:
+    return sorted(each["name"] for each in zabbix.call("problem.get", {"hostids": zabbix.hosts["demo", kind], "output": ["name"]}))
+
+
+def show(mode: str) -> None:
+    """Lets the node change its status, and waits until both hosts have polled it for some time."""
+    def last_poll() -> int:
+        return min(int(zabbix.items("demo", kind, "awa.problem.count")[0]["lastclock"]) for kind in TEMPLATES)
+
+    print(mode, file=node.stdin)
+    before = last_poll()
+    wait(f"polls of {mode}", lambda: last_poll() > before + 20, 90)
+
+
+def check_all(severity: str) -> None:
+    for kind in TEMPLATES:
+        names = open_problems(kind)
+        # The quorum is checked separately. An instance that is offline shares its alarm with one that is lost.
+        for code in set(codes) - {"no-quorum", "instance-lost" if severity == "warning" else ""}:
+            text = "nodes left" if (kind, code) == ("JMX", "node-left") else code
+            found = [name for name in names if re.search(rf"(?<![\w-]){text}(?![\w-])", name)]
+            assert len(found) == 1, (kind, severity, code, found)
+        assert f'{severity}: insecure: Müller\'s "disk" is full [insecure]; mend it' in "\n".join(names), names
+        assert not any("the cluster has" in name for name in names), names
+        print(f"{kind}: one alarm for each code as {severity}")
+
+
+def check_silent(why: str) -> None:
+    for kind in TEMPLATES:
+        assert not open_problems(kind), (kind, why, open_problems(kind))
+    print("no alarm", why)
+
+
+lab = Lab()
+lab.name("demo.test", ["127.0.0.1"])
+zabbix = Zabbix(lab, Postgres(lab, 5439), cache_seconds=2)
+node = lab.start_java("node", "127.0.0.1", "AllProblems")
+zabbix.add("demo")
+zabbix.upgrade_and_start(lambda template: re.sub(r"delay: \d+[sm]", "delay: 4s", template))
+wait("Zabbix has discovered everything", lambda: zabbix.is_watching("demo"), 120,
+     lambda: [item for kind in TEMPLATES for item in zabbix.items("demo", kind) if item["error"]])
+codes = re.findall(r"CODE (\S+)", (lab.work / "node.out").read_text())
+
+show("info")
+assert not any(zabbix.reports("demo", kind) for kind in TEMPLATES), [zabbix.reports("demo", kind) for kind in TEMPLATES]
+show("warning")
+check_all("warning")
+show("info")
+check_silent("for information, as during maintenance")
+show("critical")
+check_all("critical")
+
+raised = {kind: open_problems(kind) for kind in TEMPLATES}
+show("not-joined")
+for kind in TEMPLATES:
+    ended = set(raised[kind]) - set(open_problems(kind))
+    assert not ended, (kind, ended)
+print("a node that has not joined ends no alarm")
+show("empty")
+check_silent("after nodes, jobs, packages and services are gone")
+assert zabbix.items("demo", "SNMP", "awa.job.state[job-failed]"), "the history of the job is gone"
+
+show("no-quorum-in-maintenance")
+check_silent("without a quorum during maintenance")
+show("no-quorum")
+for kind in TEMPLATES:
+    assert ["no quorum" in name for name in open_problems(kind)] == [True], open_problems(kind)
+print("one alarm for a lost quorum and its cause")
+shutil.rmtree(lab.work, ignore_errors=True)

@@ -1,0 +1,112 @@
+"""Each failure must give one alarm and one recovery in every console, and planned work none. The clusters run side by side."""
+
+import json
+import shutil
+import subprocess
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+from consoles import RECOVERY, Nagios, Prometheus, Zabbix
+from lab import Lab, Postgres, wait
+
+# Longer than the slowest console needs for an alarm.
+QUIET_SECONDS = 150
+
+
+class Application:
+    """Each instance has a new name and a new address."""
+
+    def __init__(self, name: str, number: int, database: Postgres, size: int) -> None:
+        self.name, self.number, self.database = name, number, database
+        self.instances: dict[str, subprocess.Popen[str]] = {}
+        self.started = 0
+        for _ in range(size):
+            self.add()
+
+    def add(self, *options: str) -> None:
+        self.started += 1
+        name, address = f"{self.name}-{self.started}", f"127.0.{self.number}.{self.started}"
+        self.instances[address] = lab.start_java(name, address, *options, "Instance", self.name, name, address, str(self.database.port))
+        self.publish()
+
+    def remove(self, index: int) -> subprocess.Popen[str]:
+        process = self.instances.pop(list(self.instances)[index])
+        self.publish()
+        return process
+
+    def publish(self) -> None:
+        lab.name(f"{self.name}.test", list(self.instances))
+        lab.write(f"targets/{self.name}.json", json.dumps([{"targets": [f"{address}:7880" for address in self.instances]}]))
+
+    def reports(self) -> dict[str, list[str]]:
+        return {"Zabbix by SNMP": zabbix.reports(self.name, "SNMP"), "Zabbix by JMX": zabbix.reports(self.name, "JMX"),
+                "Nagios": nagios.reports(self.name), "Prometheus": prometheus.reports(self.name)}
+
+    def expect(self, *texts: str, hold: int = 0) -> None:
+        """Waits until every console has reported exactly this, and checks that it stays so for some seconds."""
+        def matches() -> bool:
+            time.sleep(3)
+            return all(len(each) == len(texts) and all(map(str.__contains__, each, texts)) for each in self.reports().values())
+
+        wait(f"{self.name}: {texts}", matches, state=self.reports)
+        end = time.monotonic() + hold
+        while time.monotonic() < end:
+            assert matches(), (self.name, self.reports())
+
+
+def crash(application: Application) -> None:
+    application.remove(0).kill()
+    application.expect("instance-lost", hold=60)
+    application.add()
+    application.expect("instance-lost", RECOVERY, hold=60)
+
+
+def job(application: Application) -> None:
+    marker = lab.write("job.fails", "")
+    application.expect("report", hold=90)
+    marker.unlink()
+    application.expect("report", RECOVERY)
+
+
+def outage(application: Application) -> None:
+    application.database.stop()
+    application.expect("database-unavailable", hold=60)
+    application.database.start()
+    application.expect("database-unavailable", RECOVERY, hold=60)
+
+
+def update(application: Application) -> None:
+    for _ in range(6):
+        application.add()
+        application.remove(0).terminate()
+        application.expect(hold=10)
+    application.remove(0).terminate()
+    application.expect(hold=QUIET_SECONDS)
+
+
+def maintenance(application: Application) -> None:
+    for lifetime in ("ephemeral", "permanent"):
+        application.add(f"-Dawa.node.lifetime={lifetime}", "-Dmaintenance=true")
+        application.expect(hold=10)
+        application.remove(-1).kill()
+    application.expect(hold=2 * QUIET_SECONDS)
+
+
+lab = Lab()
+shared, separate = Postgres(lab, 5439), Postgres(lab, 5440)
+zabbix = Zabbix(lab, shared)
+sizes = {crash: 3, job: 2, outage: 2, update: 3, maintenance: 2}
+applications = {scenario: Application(scenario.__name__, number, separate if scenario is outage else shared, size)
+                for number, (scenario, size) in enumerate(sizes.items(), 1)}
+names = [each.name for each in applications.values()]
+for each in names:
+    zabbix.add(each)
+zabbix.upgrade_and_start()
+nagios, prometheus = Nagios(lab, names), Prometheus(lab)
+wait("Zabbix has discovered everything", lambda: all(map(zabbix.is_watching, names)), 400)
+with ThreadPoolExecutor(len(applications)) as pool:
+    results = [pool.submit(scenario, application) for scenario, application in applications.items()]
+print(json.dumps({each.name: each.reports() for each in applications.values()}, indent=2, ensure_ascii=False))
+for result in results:
+    result.result()
+shutil.rmtree(lab.work, ignore_errors=True)
