@@ -126,6 +126,18 @@ class LostInstancesTest {
     }
 
     @Test
+    void nodeIsNotIsolatedIfAllOthersAreInMaintenance() {
+        play("+1");
+        cluster.join(LocalCluster.node(2, Lifetime.PERMANENT), false);
+        cluster.run(SOON);
+
+        submit(new Command.BeginMaintenance(Optional.of(LocalCluster.id(2)), 3_600_000, ""));
+        play("!2 20s");
+
+        assertEquals("", warnings(cluster.host(1)));
+    }
+
+    @Test
     void minimumAlsoAppliesToCleanStops() {
         play("+1 +2 +3");
         submit(new Command.Assign(ReplicatedSettings.MIN_INSTANCES, "2"));

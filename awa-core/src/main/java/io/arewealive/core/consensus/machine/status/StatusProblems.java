@@ -260,8 +260,13 @@ public final class StatusProblems {
     }
 
     private boolean expectsOthers() {
-        return !context.setup().join().isEmpty()
-                || context.liveness().peers().stream().anyMatch(this::isExpected);
+        var peers = context.liveness().peers();
+        if (!peers.isEmpty()
+                && peers.stream()
+                        .allMatch(peer -> context.maintenance(peer.id()).isPresent())) {
+            return false;
+        }
+        return !context.setup().join().isEmpty() || peers.stream().anyMatch(this::isExpected);
     }
 
     /** Returns a problem if this node is isolated and its own keys or cluster name are probably wrong. */
