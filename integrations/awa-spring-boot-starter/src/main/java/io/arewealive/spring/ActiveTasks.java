@@ -118,7 +118,7 @@ final class ActiveTasks {
                             + name + " has " + groups.get(name) + "; use one of them");
         }
         Leadership leadership = leadership(name);
-        leadership.setStopTimeout(shutdownPhase());
+        leadership.setStopTimeout(limited(shutdownPhase()));
         whileLeader.add(leadership);
         leadership.whileLeader(token -> calls.run(() -> task.invoke(token)));
     }
@@ -160,14 +160,17 @@ final class ActiveTasks {
 
     /** The last tenth of the phase lets an interrupted run end while the beans still work. */
     private Duration stopTimeout() {
-        return shutdownPhase().minus(shutdownPhase().dividedBy(10));
+        return limited(shutdownPhase().minus(shutdownPhase().dividedBy(10)));
     }
 
     private Duration shutdownPhase() {
-        Duration phase = Binder.get(environment)
+        return Binder.get(environment)
                 .bind(SHUTDOWN_PHASE, Duration.class)
                 .orElse(Duration.ofSeconds(30))
                 .abs();
-        return phase.compareTo(MAX_STOP_TIMEOUT) > 0 ? MAX_STOP_TIMEOUT : phase;
+    }
+
+    private static Duration limited(Duration timeout) {
+        return timeout.compareTo(MAX_STOP_TIMEOUT) > 0 ? MAX_STOP_TIMEOUT : timeout;
     }
 }

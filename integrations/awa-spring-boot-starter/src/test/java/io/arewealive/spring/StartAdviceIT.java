@@ -105,7 +105,7 @@ class StartAdviceIT {
         assertFalse(output.getAll().contains("io.arewealive:awa-http"), output::getAll);
     }
 
-    /** The starter treats these names alike in every property source, so arguments can stand in for the environment. */
+    /** The starter treats these names alike in every property source, so arguments can replace the environment. */
     @Test
     void warnsOnlyOfVariablesThatAreNearlyASetting(CapturedOutput output) {
         applications.start(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** H2 stands in under the names of SQL Server and Oracle. This shows which statements are chosen, not that those databases accept them. */
+/** H2 runs under the names of SQL Server and Oracle. This shows which statements are chosen, not that those databases accept them. */
 class DiscoverySqlTest {
     private final List<String> prepared = new ArrayList<>();
 
