@@ -12,8 +12,8 @@ public final class Outcomes {
     /** The exit code if the key does not exist, except for the command {@code if}. */
     public static final int KEY_MISSING = 9;
 
-    static final int NO_QUORUM = 106;
-    static final int NO_LEADER = 107;
+    public static final int NO_QUORUM = 106;
+    public static final int NO_LEADER = 107;
 
     private static final int DONE = 0;
     private static final int FAILED = 1;

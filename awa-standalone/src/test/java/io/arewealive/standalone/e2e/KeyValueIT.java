@@ -322,6 +322,7 @@ class KeyValueIT {
         run(106, 1, "kv", "unset", "majority");
         run(106, 1, "kv", "get", "majority", "--timeout", "2");
         run(106, 1, "kv", "list", "--timeout", "2");
+        run(106, 1, "lock", "list", "--timeout", "2");
         Box.Result local = run(0, 1, "kv", "get", "majority", "--local");
         assertEquals("there\n", local.out());
         assertTrue(

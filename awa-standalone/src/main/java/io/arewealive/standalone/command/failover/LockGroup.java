@@ -16,6 +16,8 @@ import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.client.WriteCommand;
 import io.arewealive.standalone.text.JsonText;
+import io.arewealive.standalone.text.Outcomes;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.text.TextTable;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,12 +59,18 @@ public final class LockGroup extends Group {
         return List.of(new ListCommand(shell), new ReleaseCommand(shell));
     }
 
-    private static <T> T read(Supplier<T> source) {
+    private static <T> T read(Server server, Supplier<T> source) {
         try {
             return source.get();
         } catch (ReadException e) {
-            throw new CommandFailed(Exit.FAILED, "the locks are unknown: " + e.getMessage());
+            throw new CommandFailed(
+                    hasNoQuorum(server) ? Outcomes.NO_QUORUM : Outcomes.NO_LEADER,
+                    "the locks are unknown: " + e.getMessage());
         }
+    }
+
+    private static boolean hasNoQuorum(Server server) {
+        return server.status().problems().stream().anyMatch(problem -> problem.code() == ProblemCode.NO_QUORUM);
     }
 
     @Command(name = "list", description = "List the locks that are held, with their holder and fencing token.")
@@ -74,8 +82,10 @@ public final class LockGroup extends Group {
 
         @Override
         protected int execute(Server server) {
-            List<Row> rows = read(() ->
-                            StoredLock.all(server.keyValue(), serverOptions().timeout()))
+            List<Row> rows = read(
+                            server,
+                            () -> StoredLock.all(
+                                    server.keyValue(), serverOptions().timeout()))
                     .stream()
                     .map(lock -> new Row(lock.name(), lock.holder(), lock.since(), lock.token()))
                     .toList();
@@ -125,7 +135,7 @@ public final class LockGroup extends Group {
 
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
-            StoredLock lock = read(() -> StoredLock.find(server.keyValue(), name, timeout))
+            StoredLock lock = read(server, () -> StoredLock.find(server.keyValue(), name, timeout))
                     .orElseThrow(() -> failure("is not held; see awa lock list"));
             if (lock.token() != token) {
                 throw failure("has another token than " + token + ", so it may have a new holder; see awa lock list");

@@ -14,6 +14,7 @@ import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.text.JsonText;
+import io.arewealive.standalone.text.Outcomes;
 import jakarta.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class BackupCommand extends ServerCommand {
 
-    private static final int NO_QUORUM = 106;
     private static final int NOT_NOW = 107;
 
     @Parameters(paramLabel = "FILE", description = "The backup file; it is created with mode 0600.")
@@ -96,7 +96,7 @@ public final class BackupCommand extends ServerCommand {
         BackupOutcome outcome = log.backup(serverOptions().timeout());
         if (outcome instanceof BackupOutcome.NoQuorum none) {
             throw new CommandFailed(
-                    NO_QUORUM, FailureText.withCause("no quorum", ", nothing was written", none.message()));
+                    Outcomes.NO_QUORUM, FailureText.withCause("no quorum", ", nothing was written", none.message()));
         }
         if (outcome instanceof BackupOutcome.NotNow later) {
             throw new CommandFailed(NOT_NOW, "nothing was written: " + later.message());
