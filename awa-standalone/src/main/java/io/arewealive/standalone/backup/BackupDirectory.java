@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -59,8 +60,8 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /** Stores a backup, and then deletes the oldest ones of its cluster. */
-    void add(byte[] content, Instant now, int keep) throws IOException {
+    /** Stores a backup, and then deletes the oldest ones of its cluster. Returns those that could not be deleted. */
+    List<Path> add(byte[] content, Instant now, int keep) throws IOException {
         BackupFile backup = BackupFile.read(content);
         String series = backup.cluster() + "-" + backup.clusterId().toString().substring(0, 8);
         Path file = Files.createDirectories(path).resolve(series + "-" + TIME.format(now) + ".backup");
@@ -68,9 +69,13 @@ public record BackupDirectory(Path path) {
         List<Stored> others = list().stream()
                 .filter(each -> each.series().equals(series) && !each.file().equals(file))
                 .toList();
+        List<Path> undeleted = new ArrayList<>();
         for (Stored old : others.subList(0, Math.max(0, others.size() - (keep - 1)))) {
-            Files.deleteIfExists(old.file());
+            if (!old.file().toFile().delete()) {
+                undeleted.add(old.file());
+            }
         }
+        return undeleted;
     }
 
     /**

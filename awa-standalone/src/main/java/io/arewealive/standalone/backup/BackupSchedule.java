@@ -10,6 +10,8 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -34,6 +36,7 @@ final class BackupSchedule implements AutoCloseable {
     private final int keep;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread;
+    private List<Path> undeleted = List.of();
 
     BackupSchedule(ExtensionContext context, BackupDirectory directory, Duration interval, int keep) {
         this.context = context;
@@ -50,8 +53,8 @@ final class BackupSchedule implements AutoCloseable {
             do {
                 boolean isJoined = context.awa().localState().phase() == LocalState.Phase.RUNNING;
                 if (isJoined) {
-                    context.reportProblems(
-                            backUpIfDue().map(this::problem).stream().toList());
+                    context.reportProblems(backUpIfDue().or(this::deleteObsolete).map(this::problem).stream()
+                            .toList());
                 }
                 pause = Collections.min(List.of(interval, isJoined ? MAX_CHECK_INTERVAL : JOIN_POLL));
             } while (!closing.await(pause.toMillis(), TimeUnit.MILLISECONDS));
@@ -69,7 +72,7 @@ final class BackupSchedule implements AutoCloseable {
             }
             BackupOutcome outcome = context.awa().log().backup(TIMEOUT);
             if (outcome instanceof BackupOutcome.Ready ready) {
-                directory.add(BackupDownload.fetch(context.awa().log(), ready), now, keep);
+                undeleted = directory.add(BackupDownload.fetch(context.awa().log(), ready), now, keep);
                 LOG.info(
                         "node={} wrote a backup of {} bytes into {}",
                         context.awa().status().viewer(),
@@ -82,6 +85,19 @@ final class BackupSchedule implements AutoCloseable {
             return Optional.of(e.toString());
         } catch (OutOfMemoryError e) {
             return Optional.of("the heap is too small for a copy of all data; increase -Xmx in AWA_JAVA_OPTS");
+        }
+    }
+
+    /** Tries again between backups, so that the problem lasts as long as its cause. Returns why that has failed. */
+    private Optional<String> deleteObsolete() {
+        try {
+            for (Path file : undeleted) {
+                Files.deleteIfExists(file);
+            }
+            undeleted = List.of();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("an old backup cannot be deleted: " + e);
         }
     }
 
@@ -99,7 +115,7 @@ final class BackupSchedule implements AutoCloseable {
                 Severity.WARNING,
                 context.awa().status().viewer(),
                 "the scheduled backup into " + directory.path() + " has failed: " + cause,
-                "correct the cause; the backup is repeated within a minute");
+                "correct the cause; this is tried again within a minute");
     }
 
     @Override

@@ -83,4 +83,12 @@ class BackupDirectoryTest {
         assertTrue(directory.isDue(START.plus(DAY), DAY, Instant.EPOCH));
         assertTrue(directory.isDue(START.minusSeconds(1), DAY, Instant.EPOCH));
     }
+
+    @Test
+    void namesAnOldBackupThatCannotBeDeleted() throws IOException {
+        Path stuck = path.resolve("orders-00000001-20250101T000000Z.backup");
+        Files.createDirectories(stuck.resolve("content"));
+
+        assertEquals(List.of(stuck), new BackupDirectory(path).add(backup(1), START, 1));
+    }
 }

@@ -44,7 +44,7 @@ public final class LeaderTaskProblems {
                     .filter(held -> held.holder().isStopOverdue() && !isReportedElsewhere.test(name))
                     .ifPresent(held -> problems.add(notStopped(name, held, wording)));
             for (Candidate each : state.candidates()) {
-                if (each.hasFailed()) {
+                if (!each.shownFailure().isEmpty()) {
                     failed.computeIfAbsent(each.node(), unused -> new TreeMap<>())
                             .put(name, each);
                 }
@@ -93,8 +93,11 @@ public final class LeaderTaskProblems {
                 ProblemCode.LEADER_TASK_FAILED,
                 node.maintenance().isPresent() ? Severity.INFO : Severity.WARNING,
                 node.name(),
-                "it is offered fewer leaderships, because the task of " + first.getKey() + others + " failed there: "
-                        + first.getValue().failure(),
+                (tasks.values().stream().anyMatch(Candidate::hasFailed)
+                                ? "it is offered fewer leaderships, because "
+                                : "")
+                        + "the task of " + first.getKey() + others + " failed there: "
+                        + first.getValue().shownFailure(),
                 "fix the cause that the log of " + node.name()
                         + " shows; it is tried again after a pause that grows with each attempt, or after its restart");
     }

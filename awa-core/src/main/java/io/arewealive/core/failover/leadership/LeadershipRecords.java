@@ -42,14 +42,16 @@ final class LeadershipRecords {
                     .put("priority", candidate.priority())
                     .putIfSet("hasWork", candidate.hasWork())
                     .putIfSet("group", candidate.group())
-                    .putIfSet("failure", candidate.failure()),
+                    .putIfSet("failure", candidate.failure())
+                    .putIfSet("formerFailure", candidate.formerFailure()),
             fields -> new Candidate(
                     fields.node("node"),
                     fields.text("name"),
                     fields.integer("priority"),
                     fields.flag("hasWork", false),
                     fields.text("group", ""),
-                    fields.text("failure", "")));
+                    fields.text("failure", ""),
+                    fields.text("formerFailure", "")));
 
     /** The holder of a lock, by its name. */
     static final RecordType<LockHolder> LOCKS = RecordType.in(

@@ -18,13 +18,19 @@ final class Candidacies {
     }
 
     /** Creates, updates or deletes a record. The write may wait for {@link #flush}. */
-    void update(HeldLeadership leadership, String failure, ClusterSnapshot snapshot, long nowNanos) {
+    void update(HeldLeadership leadership, TaskFailures failures, ClusterSnapshot snapshot, long nowNanos) {
         if (!snapshot.complete() || !snapshot.quorum() || leadership.isWritingCandidacy) {
             return;
         }
         Optional<Candidate> written = findRecord(leadership, snapshot);
         var wanted = new Candidate(
-                snapshot.self(), snapshot.name(), leadership.priority, leadership.hasWork, leadership.group, failure);
+                snapshot.self(),
+                snapshot.name(),
+                leadership.priority,
+                leadership.hasWork,
+                leadership.group,
+                failures.of(leadership),
+                failures.formerOf(leadership));
         if (leadership.isCandidate && !written.equals(Optional.of(wanted))) {
             leadership.isWritingCandidacy = true;
             entering.put(leadership.name, wanted);

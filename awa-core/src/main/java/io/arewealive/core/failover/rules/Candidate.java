@@ -12,11 +12,18 @@ import io.arewealive.node.NodeId;
  *     such a candidate is online, others are not elected
  * @param group the balancing group that the node states for the leadership; empty for none
  * @param failure how its task has recently failed on the node; empty if it has not
+ * @param formerFailure a failure that no longer affects elections, but is still shown; empty if there is none
  */
-public record Candidate(NodeId node, String name, int priority, boolean hasWork, String group, String failure) {
+public record Candidate(
+        NodeId node, String name, int priority, boolean hasWork, String group, String failure, String formerFailure) {
 
     /** Returns whether its task has recently failed on the node. */
     public boolean hasFailed() {
         return !failure.isEmpty();
+    }
+
+    /** Returns the failure that the status shows; empty if there is none. */
+    public String shownFailure() {
+        return hasFailed() ? failure : formerFailure;
     }
 }

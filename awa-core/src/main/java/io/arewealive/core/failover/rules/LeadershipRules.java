@@ -284,7 +284,7 @@ public final class LeadershipRules {
         updatePlan(free);
         List<HeldLeadership> due = new ArrayList<>();
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
-            candidacies.update(leadership, failures.of(leadership), snapshot, nowNanos);
+            candidacies.update(leadership, failures, snapshot, nowNanos);
             if (leaderships.size() <= FEW) {
                 candidacies.flush(nowNanos);
             }

@@ -16,16 +16,22 @@ import java.util.Map;
 final class TaskFailures {
 
     private static final long STEP_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long SHOWN_NANOS = Duration.ofMinutes(10).toNanos();
     private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(32).toNanos();
 
     /** By group; a leadership without one is a group of its own. */
     private final Map<String, Group> groups = new HashMap<>();
 
+    /** The latest failure of each leadership, oldest first. It outlasts a short pause, because the next attempt may take minutes to fail. */
+    private final Map<String, Failure> shown = new LinkedHashMap<>();
+
     private record Failure(String text, long nanos) {}
 
     void add(HeldLeadership leadership, String text, long nowNanos) {
-        groups.computeIfAbsent(groupOf(leadership), unused -> new Group())
-                .add(leadership.name, new Failure(text, nowNanos));
+        var failure = new Failure(text, nowNanos);
+        shown.remove(leadership.name);
+        shown.put(leadership.name, failure);
+        groups.computeIfAbsent(groupOf(leadership), unused -> new Group()).add(leadership.name, failure);
     }
 
     /** Returns how the task has failed; empty if no failure is remembered. */
@@ -35,10 +41,19 @@ final class TaskFailures {
         return failure == null ? "" : failure.text();
     }
 
+    /** Returns a failure whose pause is over, but which the status still shows; empty if there is none. */
+    String formerOf(HeldLeadership leadership) {
+        Failure failure = shown.get(leadership.name);
+        return failure != null && of(leadership).isEmpty() ? failure.text() : "";
+    }
+
     /** Forgets the failures whose time is over. Returns when to call this again. */
     long forgetDue(long nowNanos) {
         groups.values().removeIf(group -> group.failures.isEmpty() && nowNanos - group.nextNanos >= 0);
-        long deadline = Long.MAX_VALUE;
+        shown.values().removeIf(failure -> nowNanos - failure.nanos() >= SHOWN_NANOS);
+        long deadline = shown.isEmpty()
+                ? Long.MAX_VALUE
+                : shown.values().iterator().next().nanos() + SHOWN_NANOS;
         for (Group group : groups.values()) {
             if (nowNanos - group.nextNanos >= 0) {
                 group.forgetSome(nowNanos);

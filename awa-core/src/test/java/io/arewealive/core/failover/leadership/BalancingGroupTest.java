@@ -20,7 +20,10 @@ import io.arewealive.core.remedy.Wording;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.testkit.Effort;
 import io.arewealive.testkit.Statuses;
 import java.time.Duration;
@@ -35,6 +38,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -286,8 +290,28 @@ class BalancingGroupTest {
         assertEquals(4, healthyStops);
     }
 
-    private List<Problem> problems() {
-        return LeaderTaskProblems.of(records.snapshot(), Statuses.cluster(List.of()), name -> false, Wording.COMMANDS);
+    @Test
+    void failureOfATaskIsShownWhileItsNextAttemptMayStillFail() {
+        partitions = 1;
+        Instance only = start();
+        only.fails = name -> true;
+        run(10);
+        only.fails = name -> false;
+
+        run(9 * 60);
+        assertEquals(
+                List.of(ProblemCode.LEADER_TASK_FAILED),
+                problems(only).stream().map(Problem::code).toList());
+        run(2 * 60);
+        assertEquals(List.of(), problems(only));
+    }
+
+    private List<Problem> problems(Instance... online) {
+        List<NodeStatus> nodes = Stream.of(online)
+                .map(each -> NodeStatus.COLUMNS.with(
+                        Statuses.node(each.name, NodeState.ONLINE, ""), Map.of("id", each.id.toString())))
+                .toList();
+        return LeaderTaskProblems.of(records.snapshot(), Statuses.cluster(nodes), name -> false, Wording.COMMANDS);
     }
 
     /** Ends a lease after its time, unless it is renewed. */

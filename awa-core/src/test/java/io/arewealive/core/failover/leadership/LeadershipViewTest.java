@@ -171,7 +171,7 @@ class LeadershipViewTest {
     private void addCandidate(String node) {
         write(new KvWrite.Set(
                 "awa/candidate/report/" + id(node),
-                LeadershipRecords.CANDIDATES.write(new Candidate(id(node), node, 0, false, "", "")),
+                LeadershipRecords.CANDIDATES.write(new Candidate(id(node), node, 0, false, "", "", "")),
                 0));
     }
 

@@ -71,7 +71,7 @@ class FrozenTest {
 
     private <T extends Decision> List<T> decisions(Class<T> type, Duration time, boolean quorum) {
         var state = new LeadershipState(
-                held, List.of(new Candidate(SELF, "db-1", 0, false, "", "")), Optional.empty(), Optional.empty());
+                held, List.of(new Candidate(SELF, "db-1", 0, false, "", "", "")), Optional.empty(), Optional.empty());
         var snapshot = new ClusterSnapshot(
                 SELF,
                 "db-1",

@@ -94,8 +94,8 @@ class LeadershipRulesTest {
                 var state = new ClusterSnapshot.LeadershipState(
                         Optional.empty(),
                         List.of(
-                                new Candidate(SELF, "db-1", 5, false, "", ""),
-                                new Candidate(other, "db-2", 0, hasWork, "", "")),
+                                new Candidate(SELF, "db-1", 5, false, "", "", ""),
+                                new Candidate(other, "db-2", 0, hasWork, "", "", "")),
                         Optional.empty(),
                         Optional.empty());
                 var snapshot = new ClusterSnapshot(

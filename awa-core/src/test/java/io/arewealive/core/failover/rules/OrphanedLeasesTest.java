@@ -136,7 +136,7 @@ class OrphanedLeasesTest {
         List<Candidate> all = new ArrayList<>();
         Map<NodeId, ObservedNode> nodes = new TreeMap<>();
         for (NodeId each : candidates) {
-            all.add(new Candidate(each, "n", each.equals(SELF) ? -1 : 0, false, "", ""));
+            all.add(new Candidate(each, "n", each.equals(SELF) ? -1 : 0, false, "", "", ""));
             nodes.put(each, new ObservedNode("n", !each.equals(OTHER), false, false));
         }
         LeadershipState state = new LeadershipState(Optional.of(held), all, Optional.empty(), Optional.empty());
