@@ -360,6 +360,15 @@ class CheckAwaIT {
     }
 
     @Test
+    void warningOfAPackageInMaintenanceCounts() throws Exception {
+        awa.report(
+                problem(ProblemCode.PACKAGE_NOT_RUNNING, Severity.WARNING, "package db"),
+                problem(ProblemCode.MAINTENANCE, Severity.INFO, "package db"));
+
+        assertEquals(1, check("127.0.0.1:" + port, "--package db").exitCode());
+    }
+
+    @Test
     void failedFenceIsNamedInOneLine() throws Exception {
         awa.set(Section.PACKAGES, List.of(Examples.database(PackageState.BLOCKED, "")));
         awa.report(new Problem(

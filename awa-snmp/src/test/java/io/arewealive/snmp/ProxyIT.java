@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.arewealive.status.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ class ProxyIT {
                 int ofThePackage = 9;
                 int ofTheService = 12;
                 int ofInstanceActionCheckAndJob = 9 + 8 + 8 + 8;
-                int ofTheProblem = 5;
+                int ofProblemAndCodes = 5 + ProblemCode.values().length;
                 assertEquals(
                         scalars
                                 + ofNodesAndOneChange
@@ -64,7 +65,7 @@ class ProxyIT {
                                 + ofThePackage
                                 + ofTheService
                                 + ofInstanceActionCheckAndJob
-                                + ofTheProblem,
+                                + ofProblemAndCodes,
                         walked.size(),
                         walked::toString);
             } finally {

@@ -15,6 +15,8 @@ import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.Lifetime;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -148,7 +150,9 @@ class DatabaseDiscoveryTest {
         }
 
         assertTrue(has(4, "key1") && has(5, "key2") && has(6, "key3"));
-        assertEquals(List.of(), status(4).problems());
+        assertEquals(
+                killed ? List.of(ProblemCode.INSTANCES_CRASHING) : List.of(),
+                status(4).problems().stream().map(Problem::code).toList());
         assertEquals(4, database.rows.size(), database.rows::toString);
     }
 
