@@ -70,29 +70,18 @@ class ClusterSettingsTest {
     }
 
     /** A value other than the default, and the same value in a different notation. */
-    private static final Map<String, List<String>> OTHERS = Map.of(
-            "awa.profile",
-            List.of("wan", "wan"),
-            "awa.voters.max",
-            List.of("5", "5"),
-            "awa.liveness.beat",
-            List.of("150ms", "150ms"),
-            "awa.liveness.suspect",
-            List.of("60s", "1m"),
-            "awa.lease",
-            List.of("4000ms", "4s"),
-            "awa.liveness.confirm",
-            List.of("1000ms", "1s"),
-            "awa.changes.keep",
-            List.of("500", "500"),
-            "awa.kv.max-bytes",
-            List.of("1024KiB", "1MiB"),
-            "awa.events.keep",
-            List.of("24h,10", "1d, 10"),
-            "awa.min-instances",
-            List.of("2", "2"),
-            "awa.notify.hold",
-            List.of("60000ms", "1m"));
+    private static final Map<String, List<String>> OTHERS = Map.ofEntries(
+            Map.entry("awa.profile", List.of("wan", "wan")),
+            Map.entry("awa.voters.max", List.of("5", "5")),
+            Map.entry("awa.liveness.beat", List.of("150ms", "150ms")),
+            Map.entry("awa.liveness.suspect", List.of("60s", "1m")),
+            Map.entry("awa.lease", List.of("4000ms", "4s")),
+            Map.entry("awa.liveness.confirm", List.of("1000ms", "1s")),
+            Map.entry("awa.changes.keep", List.of("500", "500")),
+            Map.entry("awa.kv.max-bytes", List.of("1024KiB", "1MiB")),
+            Map.entry("awa.events.keep", List.of("24h,10", "1d, 10")),
+            Map.entry("awa.min-instances", List.of("2", "2")),
+            Map.entry("awa.notify.hold", List.of("60000ms", "1m")));
 
     static Stream<KeySpec<?>> clusterWide() {
         return Catalogue.all().stream().filter(KeySpec::clusterWide);

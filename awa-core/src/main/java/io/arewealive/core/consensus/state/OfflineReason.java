@@ -7,12 +7,12 @@ public enum OfflineReason {
     /** It is a permanent node that left gracefully long ago. */
     DID_NOT_RETURN("left and did not return"),
 
-    /** The leader has never heard it, so it may have ended long before. */
-    NOT_HEARD("not heard by the leader"),
     /** Any other reason; its text is only shown. */
     OTHER(""),
     /** It has been silent for too long. */
-    UNREACHABLE("unreachable");
+    UNREACHABLE("unreachable"),
+    /** The leader has never heard it, so it may have ended long before. */
+    NOT_HEARD("not heard by the leader");
 
     private final String text;
 
