@@ -42,7 +42,7 @@ public record ControlFile(
     public static final List<String> REQUIRED = List.of("start", "stop", "status");
 
     /** The optional property for fencing. */
-    public static final String FENCE = "fence";
+    public static final String FENCE = PackageVariables.FENCE;
 
     private static final int MAX_BYTES = 64 * 1024;
 

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.agents.WatchdogDevice;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
@@ -9,6 +10,7 @@ import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.failover.PackageStatus;
+import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -118,7 +120,14 @@ public final class PackageController implements AutoCloseable {
     }
 
     private PackagesSnapshot snapshot() {
-        return PackagesSnapshot.read(context.node());
+        return snapshot(context.node());
+    }
+
+    static PackagesSnapshot snapshot(ControllerContext node) {
+        NodeSnapshot snapshot = node.snapshot().get();
+        Map<NodeId, Long> reporters = new HashMap<>(snapshot.packageHosts());
+        reporters.put(snapshot.status().viewerId(), node.incarnation());
+        return PackagesSnapshot.read(node.records().snapshot(), snapshot.status(), reporters, node.clusterTime());
     }
 
     private void update(PackagesSnapshot packages) {

@@ -47,7 +47,10 @@ sealed interface PackageDecision {
      * @param isFormerSilent whether a lost node may still have the addresses
      */
     record Start(long number, Presence.Run run, int attempt, Optional<String> before, boolean isFormerSilent)
-            implements Call {}
+            implements Call {
+        /** The last attempt whose number differs from the first one of the next token. */
+        public static final int LAST_ATTEMPT = 999;
+    }
 
     /** Checks the package of the current run. */
     record Check(long number) implements Call {}

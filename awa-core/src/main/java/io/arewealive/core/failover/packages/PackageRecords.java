@@ -6,6 +6,7 @@ import io.arewealive.core.records.RecordFields;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Instant;
 import java.util.List;
@@ -122,7 +123,7 @@ public final class PackageRecords {
      */
     static List<String> names(RecordSnapshot records) {
         return records.all(DEFINITIONS).keySet().stream()
-                .filter(name -> Failover.isName(PackageController.LEADERSHIP + name))
+                .filter(name -> Failover.isName(PackageStatus.LEADERSHIP_PREFIX + name))
                 .toList();
     }
 

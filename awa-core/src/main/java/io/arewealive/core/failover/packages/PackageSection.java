@@ -104,13 +104,13 @@ public final class PackageSection {
     private static PackageStatus read(String name, RecordSnapshot records, List<LeadershipStatus> leaderships) {
         Optional<PackageDefinition> definition = records.find(PackageRecords.DEFINITIONS, name);
         Optional<LeadershipStatus> leadership = leaderships.stream()
-                .filter(each -> each.name().equals(PackageController.LEADERSHIP + name))
+                .filter(each -> each.name().equals(PackageStatus.LEADERSHIP_PREFIX + name))
                 .findFirst();
         Optional<PackageReport> report = PackageRecords.report(name, records);
         boolean runs = PackageRecords.desiredState(name, records).run();
         OptionalLong token = leadership.map(LeadershipStatus::token).orElse(OptionalLong.empty());
         if (token.isEmpty() && definition.filter(PackageDefinition::freezes).isPresent()) {
-            long last = LeadershipController.tokenOf(PackageController.LEADERSHIP + name, records);
+            long last = LeadershipController.tokenOf(PackageStatus.LEADERSHIP_PREFIX + name, records);
             token = last == 0
                     ? OptionalLong.empty()
                     : OptionalLong.of(last); // without a quorum, no other node can hold it either
@@ -147,8 +147,8 @@ public final class PackageSection {
                         .or(() -> report.flatMap(PackageReport::problem)));
     }
 
-    /** Returns whether this is the leadership of a package, whose problems {@link PackageProblems} reports. */
+    /** Returns whether this is the leadership of a package, whose problems are reported as those of the package. */
     public static boolean isOfPackage(String leadership) {
-        return leadership.startsWith(PackageController.LEADERSHIP);
+        return leadership.startsWith(PackageStatus.LEADERSHIP_PREFIX);
     }
 }

@@ -25,10 +25,7 @@ record PackageToken(
     /** The exit code of a program that was not started because the run is being stopped. */
     static final int FORBIDDEN = 125;
 
-    /** The last attempt whose number differs from the first one of the next token. */
-    static final int LAST_ATTEMPT = 999;
-
-    private static final long ATTEMPTS = LAST_ATTEMPT + 1L;
+    private static final long ATTEMPTS = PackageDecision.Start.LAST_ATTEMPT + 1L;
     private static final Path NO_FILE = Path.of("/dev/null");
 
     /** The token for commands on this node outside of a run. */

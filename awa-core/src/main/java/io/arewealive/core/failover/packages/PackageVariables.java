@@ -24,6 +24,9 @@ public final class PackageVariables {
     /** The variable that asks for the watchdog. */
     public static final String WATCHDOG = "watchdog";
 
+    /** The variable that declares a fence. */
+    public static final String FENCE = "fence";
+
     /** The highest time limit. */
     public static final int MAX_SECONDS = 3_600;
 
@@ -81,7 +84,7 @@ public final class PackageVariables {
                 List.of(),
                 constraints(),
                 freezesOnQuorumLoss(),
-                flag(ControlFile.FENCE, false),
+                flag(FENCE, false),
                 watchdog());
     }
 
@@ -94,7 +97,7 @@ public final class PackageVariables {
             throw new IllegalArgumentException(
                     "watchdog=yes with quorum_loss=freeze, but the watchdog resets a host that continues without a quorum; remove one of them");
         }
-        if (flag(ControlFile.FENCE, false)) {
+        if (flag(FENCE, false)) {
             throw new IllegalArgumentException(
                     "watchdog=yes with fence, but the watchdog replaces the fence; remove one of them");
         }

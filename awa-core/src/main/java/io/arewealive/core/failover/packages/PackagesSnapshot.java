@@ -1,7 +1,5 @@
 package io.arewealive.core.failover.packages;
 
-import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipView;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.LeaderRecord;
@@ -12,7 +10,6 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,13 +40,6 @@ record PackagesSnapshot(
     /** The desired state of a package and the revision of its record; 0 if there is none. */
     record DesiredPackage(DesiredPackageState desired, long revision) {
         private static final DesiredPackage NONE = new DesiredPackage(DesiredPackageState.DEFAULT, 0);
-    }
-
-    static PackagesSnapshot read(ControllerContext node) {
-        NodeSnapshot snapshot = node.snapshot().get();
-        Map<NodeId, Long> reporters = new HashMap<>(snapshot.packageHosts());
-        reporters.put(snapshot.status().viewerId(), node.incarnation());
-        return read(node.records().snapshot(), snapshot.status(), reporters, node.clusterTime());
     }
 
     static PackagesSnapshot read(

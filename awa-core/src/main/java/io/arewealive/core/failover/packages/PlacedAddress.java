@@ -8,6 +8,7 @@ import io.arewealive.exec.Execution.ExecutionOutcome;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -57,14 +58,33 @@ final class PlacedAddress {
         this.address = address;
         this.exec = exec;
         this.nanos = nanos;
-        this.device = address.findDevice()
+        this.device = findDevice()
                 .orElseThrow(() -> new IOException("no network interface of this node has an address in the network of "
                         + address + "; name the interface with netdev"));
-        this.network = Optional.ofNullable(NetworkInterface.getByName(device)).flatMap(address::networkOn);
+        this.network = Optional.ofNullable(NetworkInterface.getByName(device)).flatMap(this::networkOn);
         IpPrefix prefix = address.prefix();
         this.placed = network.isPresent()
                 ? new IpPrefix(prefix.address(), prefix.address().getAddress().length * Byte.SIZE)
                 : prefix;
+    }
+
+    /** Returns the interface of this host to which the address is assigned. */
+    private Optional<String> findDevice() throws SocketException {
+        return address.device().isPresent()
+                ? address.device()
+                : NetworkInterface.networkInterfaces()
+                        .filter(each -> networkOn(each).isPresent())
+                        .map(NetworkInterface::getName)
+                        .findFirst();
+    }
+
+    /** Returns the network of another address of this interface, if it contains the service address. */
+    private Optional<IpPrefix> networkOn(NetworkInterface device) {
+        return device.getInterfaceAddresses().stream()
+                .filter(own -> !own.getAddress().equals(address.prefix().address()) && own.getNetworkPrefixLength() > 0)
+                .map(own -> new IpPrefix(own.getAddress(), own.getNetworkPrefixLength()))
+                .filter(own -> own.contains(address.prefix().address()))
+                .findFirst();
     }
 
     /** Returns the line from which the stop supervisor reads the address to remove. */

@@ -230,7 +230,7 @@ final class RunRules {
         reports.add(step, run, failure.isEmpty() ? PackageState.HALTED : PackageState.FAILED, failure);
         boolean isRestart = failure.isPresent()
                 && restarts.isLeft(Duration.ofNanos(step.nanos() - startedNanos))
-                && attempt++ < PackageToken.LAST_ATTEMPT;
+                && attempt++ < PackageDecision.Start.LAST_ATTEMPT;
         if (!isRestart && lease(step).isPresent()) {
             candidacy.resign(step, failure.isPresent() ? PackageRules.FAILURE_PAUSE : SHORT_DELAY);
         }

@@ -1,8 +1,6 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.values.IpPrefix;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -32,25 +30,6 @@ public record ServiceAddress(IpPrefix prefix, Optional<String> device) {
             throw new IllegalArgumentException(
                     prefix + " is the network or broadcast address; use a host address between them");
         }
-    }
-
-    /** Returns the interface of this host to which the address is assigned. */
-    Optional<String> findDevice() throws SocketException {
-        return device.isPresent()
-                ? device
-                : NetworkInterface.networkInterfaces()
-                        .filter(each -> networkOn(each).isPresent())
-                        .map(NetworkInterface::getName)
-                        .findFirst();
-    }
-
-    /** Returns the network of another address of this interface, if it contains the service address. */
-    Optional<IpPrefix> networkOn(NetworkInterface device) {
-        return device.getInterfaceAddresses().stream()
-                .filter(own -> !own.getAddress().equals(prefix.address()) && own.getNetworkPrefixLength() > 0)
-                .map(own -> new IpPrefix(own.getAddress(), own.getNetworkPrefixLength()))
-                .filter(own -> own.contains(prefix.address()))
-                .findFirst();
     }
 
     @Override

@@ -110,7 +110,7 @@ final class PackageFixture {
         var claim = (Command.WriteAndPublish) LeadershipCommands.command(new Decision.Claim(
                 1,
                 Duration.ZERO,
-                PackageController.LEADERSHIP + name,
+                PackageStatus.LEADERSHIP_PREFIX + name,
                 holder,
                 Duration.ofSeconds(3),
                 Optional.empty()));

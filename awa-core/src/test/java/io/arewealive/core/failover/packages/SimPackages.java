@@ -33,7 +33,7 @@ public final class SimPackages {
         host.server = Optional.of(new SimServer(host) {
             @Override
             PackagesSnapshot read() {
-                PackagesSnapshot known = PackagesSnapshot.read(process.context);
+                PackagesSnapshot known = PackageController.snapshot(process.context);
                 if (known.definitions().isEmpty() && process.host.snapshot().joined()) {
                     var operations = new PackageOperations(known.records(), known.status(), known.wall());
                     send(operations.define(SimCluster.NAME, VARIABLES).firstTransaction(), outcome -> {});
