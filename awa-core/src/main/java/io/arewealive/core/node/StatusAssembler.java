@@ -12,7 +12,7 @@ import io.arewealive.core.failover.leadership.MajorityClock;
 import io.arewealive.core.failover.leadership.VacantLeaderships;
 import io.arewealive.core.failover.packages.ColocatedPackages;
 import io.arewealive.core.failover.packages.PackageProblems;
-import io.arewealive.core.failover.packages.PackageSection;
+import io.arewealive.core.failover.packages.rules.PackageSection;
 import io.arewealive.core.monitoring.handler.WorkerProgress;
 import io.arewealive.core.monitoring.registry.ServiceProblems;
 import io.arewealive.core.monitoring.registry.ServiceSection;

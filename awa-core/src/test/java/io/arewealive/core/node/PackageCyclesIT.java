@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
-import io.arewealive.core.failover.packages.DesiredPackageState;
-import io.arewealive.core.failover.packages.PackageDefinition;
-import io.arewealive.core.failover.packages.PackageRecords;
+import io.arewealive.core.failover.packages.records.DesiredPackageState;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.kv.KvValue;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
-import io.arewealive.core.failover.packages.PackageDefinition;
-import io.arewealive.core.failover.packages.PackageRecords;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
-import io.arewealive.core.failover.packages.DesiredPackageState;
-import io.arewealive.core.failover.packages.PackageDefinition;
-import io.arewealive.core.failover.packages.PackageRecords;
-import io.arewealive.core.failover.packages.PlacementConstraints;
+import io.arewealive.core.failover.packages.records.DesiredPackageState;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.records.PlacementConstraints;
 import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;

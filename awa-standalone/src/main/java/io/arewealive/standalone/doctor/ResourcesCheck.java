@@ -2,9 +2,9 @@ package io.arewealive.standalone.doctor;
 
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.Resources;
-import io.arewealive.core.failover.packages.ControlDirectory;
-import io.arewealive.core.failover.packages.ControlFile;
-import io.arewealive.core.failover.packages.PackageVariables;
+import io.arewealive.core.failover.packages.host.ControlDirectory;
+import io.arewealive.core.failover.packages.host.ControlFile;
+import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.core.settings.UsualForms;

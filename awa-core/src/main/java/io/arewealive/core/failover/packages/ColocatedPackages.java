@@ -1,5 +1,8 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.rules.PackageRelations;
+import io.arewealive.core.failover.packages.rules.PackageSection;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.LeadershipStatus;
 import java.util.List;

@@ -2,6 +2,12 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.failover.agents.FenceFile;
+import io.arewealive.core.failover.packages.host.ControlFile;
+import io.arewealive.core.failover.packages.host.ControlScript;
+import io.arewealive.core.failover.packages.host.PackageControl;
+import io.arewealive.core.failover.packages.host.PackageToken;
+import io.arewealive.core.failover.packages.rules.CallResult;
+import io.arewealive.core.failover.packages.rules.PackageDecision;
 import io.arewealive.exec.Execution;
 import io.arewealive.exec.Execution.ExecutionOutcome;
 import java.util.Optional;

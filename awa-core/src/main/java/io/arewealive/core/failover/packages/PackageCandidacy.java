@@ -2,6 +2,9 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.leadership.StoppableListener;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.rules.LocalNode;
+import io.arewealive.core.failover.packages.rules.PackageDecision;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import java.io.IOException;
 import java.time.Duration;

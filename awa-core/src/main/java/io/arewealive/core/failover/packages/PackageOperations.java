@@ -2,6 +2,15 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.packages.records.DesiredPackageState;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.records.PackageVariables;
+import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.records.PackageWrites;
+import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.failover.packages.records.PresenceRecords;
+import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;

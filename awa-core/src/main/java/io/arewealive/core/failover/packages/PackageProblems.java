@@ -1,5 +1,10 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.failover.packages.rules.PackageMachine;
+import io.arewealive.core.failover.packages.rules.PackageSection;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;

@@ -1,5 +1,13 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.failover.packages.host.ControlScript;
+import io.arewealive.core.failover.packages.host.HeldAddresses;
+import io.arewealive.core.failover.packages.host.PackageControl;
+import io.arewealive.core.failover.packages.host.PackageToken;
+import io.arewealive.core.failover.packages.host.StopSupervisor;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.rules.CallResult;
+import io.arewealive.core.failover.packages.rules.PackageDecision;
 import io.arewealive.exec.Execution;
 import io.arewealive.exec.Execution.ExecutionOutcome;
 import java.io.IOException;

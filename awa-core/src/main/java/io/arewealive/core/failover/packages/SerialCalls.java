@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.failover.packages.rules.CallResult;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.util.concurrent.ArrayBlockingQueue;

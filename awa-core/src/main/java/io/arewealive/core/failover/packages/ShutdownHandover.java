@@ -1,6 +1,10 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.rules.CandidacyRules;
+import io.arewealive.core.failover.packages.rules.PackageRelations;
+import io.arewealive.core.failover.packages.rules.PackagesSnapshot;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.failover.packages.host.StopSupervisor;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.failover.packages.records.PackageVariables;
+import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.failover.packages.records.PresenceRecords;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.PackageChange;

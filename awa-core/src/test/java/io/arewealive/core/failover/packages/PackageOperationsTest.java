@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
+import io.arewealive.core.failover.packages.records.DesiredPackageState;
+import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.rules.PackageFixture;
+import io.arewealive.core.failover.packages.rules.PackagesSnapshot;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;

@@ -2,6 +2,9 @@ package io.arewealive.core.failover.packages;
 
 import static io.arewealive.core.failover.packages.SimCluster.SECOND;
 
+import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.failover.packages.records.PresenceRecords;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Severity;
 import java.util.ArrayList;

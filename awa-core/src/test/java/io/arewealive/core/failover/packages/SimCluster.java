@@ -8,6 +8,8 @@ import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.core.failover.leadership.LeadershipView;
+import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.rules.PackageSection;
 import io.arewealive.core.records.RecordCache;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;

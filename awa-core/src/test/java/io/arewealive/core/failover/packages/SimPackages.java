@@ -2,6 +2,7 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.packages.rules.PackagesSnapshot;
 import io.arewealive.core.simulation.SimProcess;
 import io.arewealive.node.NodeId;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.failover.packages.host.StopSupervisor;
+import io.arewealive.core.failover.packages.records.Presence;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.failover.agents.WatchdogDevice;
+import io.arewealive.core.failover.packages.host.Watchdog;
 import java.nio.file.Path;
 import java.time.Duration;
 

@@ -7,8 +7,8 @@ import static io.arewealive.standalone.command.failover.KnownPackages.packages;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
-import io.arewealive.core.failover.packages.DesiredPackageState;
-import io.arewealive.core.failover.packages.PackageDefinition;
+import io.arewealive.core.failover.packages.records.DesiredPackageState;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;

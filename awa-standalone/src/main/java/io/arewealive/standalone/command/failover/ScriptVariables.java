@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.Resources;
-import io.arewealive.core.failover.packages.ControlFile;
-import io.arewealive.core.failover.packages.PackageDefinition;
-import io.arewealive.core.failover.packages.PackageVariables;
+import io.arewealive.core.failover.packages.host.ControlFile;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.process.ScriptForm;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.UsualForms;

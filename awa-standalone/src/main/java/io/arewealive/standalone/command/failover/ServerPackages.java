@@ -4,7 +4,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.packages.PackageOperations;
-import io.arewealive.core.failover.packages.PackageRecords;
+import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.records.RecordCache;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;

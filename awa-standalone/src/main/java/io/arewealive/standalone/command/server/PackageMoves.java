@@ -1,9 +1,9 @@
 package io.arewealive.standalone.command.server;
 
 import io.arewealive.Awa;
-import io.arewealive.core.failover.packages.PackageDefinition;
-import io.arewealive.core.failover.packages.PackageRecords;
-import io.arewealive.core.failover.packages.PackageRelations;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KvEntry;

@@ -1,0 +1,141 @@
+package io.arewealive.core.failover.packages.host;
+
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.agents.FenceAgent;
+import io.arewealive.core.failover.agents.FenceFile;
+import io.arewealive.core.failover.leadership.ControllerContext;
+import io.arewealive.core.failover.leadership.ProblemAlerts;
+import io.arewealive.core.failover.packages.rules.CallResult;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The fence agents with which this node switches others off. It asks each device for its status regularly. Thread-safe. */
+public final class FenceDevices implements AutoCloseable {
+    private static final AsyncLogger LOG = AsyncLogger.of(FenceDevices.class);
+    private static final Duration FILE_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Also after a failure, because devices lock an account after frequent wrong passwords. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
+
+    private record Checked(FenceAgent agent, long nanos, Optional<String> failure) {}
+
+    private final Threads threads;
+    private final NodeExec exec;
+    private final ControllerContext node;
+    private final ProblemAlerts alerts;
+    private final Thread thread;
+    private volatile FenceFile file;
+    private volatile List<Problem> problems = List.of();
+    private volatile boolean isClosed;
+
+    /** By the name of the node; used by the thread only. */
+    private final Map<String, Checked> checks = new HashMap<>();
+
+    public FenceDevices(Threads threads, NodeExec exec, ControllerContext node, Path path) {
+        this.threads = threads;
+        this.exec = exec;
+        this.node = node;
+        this.alerts = new ProblemAlerts(node);
+        this.file = FenceFile.read(path);
+        this.thread = threads.restarting("awa-fence-devices-" + threads.node(), this::run);
+        thread.start();
+    }
+
+    /** Returns how long a fence of that node may take. */
+    public Duration limit(String target) {
+        return file.find(target).map(FenceAgent::limit).orElse(FenceAgent.DEFAULT_LIMIT);
+    }
+
+    public CallResult fence(String target) throws InterruptedException {
+        FenceFile current = FenceFile.read(file.file());
+        Optional<FenceAgent> agent = current.find(target);
+        LOG.info("node={} fences {}", threads.node(), target);
+        Optional<String> failure =
+                agent.isPresent() ? agent.get().fence(exec) : Optional.of(current.describeMissing(target));
+        return failure.map(why -> CallResult.failed("on " + threads.node() + ", " + why))
+                .orElse(CallResult.OK);
+    }
+
+    public List<Problem> problems() {
+        return problems;
+    }
+
+    private void run() {
+        try {
+            while (!isClosed) {
+                checkAll();
+                Thread.sleep(FILE_INTERVAL.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void checkAll() throws InterruptedException {
+        file = FenceFile.read(file.file());
+        List<String> targets = targets();
+        checks.keySet().retainAll(targets);
+        List<Problem> found = new ArrayList<>();
+        for (String target : targets) {
+            check(target)
+                    .ifPresent(why -> found.add(new Problem(
+                            ProblemCode.FENCE_UNAVAILABLE,
+                            Severity.WARNING,
+                            "fence of " + target,
+                            "its packages would be blocked, because it cannot be fenced from " + threads.node() + ": "
+                                    + why,
+                            "correct " + file.file() + " or the device; the check is repeated within ten minutes")));
+        }
+        problems = found;
+        alerts.update(found);
+    }
+
+    /** Returns the other nodes that run and may have packages. Many hosts cannot reach their own device. */
+    private List<String> targets() {
+        NodeSnapshot snapshot = node.snapshot().get();
+        return snapshot.status().nodes().stream()
+                .filter(row -> (row.state() == NodeState.ONLINE || row.state() == NodeState.SUSPECT)
+                        && snapshot.packageHosts().containsKey(row.id()))
+                .map(NodeStatus::name)
+                .toList();
+    }
+
+    private Optional<String> check(String target) throws InterruptedException {
+        Optional<FenceAgent> agent = file.find(target);
+        if (agent.isEmpty()) {
+            return Optional.of(file.describeMissing(target));
+        }
+        Checked last = checks.get(target);
+        if (last == null
+                || !last.agent().equals(agent.get())
+                || threads.nowNanos() - last.nanos() > CHECK_INTERVAL.toNanos()) {
+            last = new Checked(
+                    agent.get(),
+                    threads.nowNanos(),
+                    agent.get().check(exec, () -> targets().contains(target)));
+            checks.put(target, last);
+        }
+        return last.failure();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        thread.interrupt();
+        Threads.join(thread, CLOSE_TIMEOUT);
+    }
+}

@@ -1,0 +1,59 @@
+package io.arewealive.core.failover.packages.host;
+
+import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.process.ExitDescriptions;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.exec.Execution;
+import java.time.Duration;
+import java.util.List;
+
+/** Starts, stops and checks a package on this node. */
+public interface PackageControl {
+
+    String name();
+
+    /** Returns whether there is a command {@code fence}. Every script counts as having one. */
+    boolean hasFence();
+
+    /**
+     * Runs a command and waits until it ends.
+     *
+     * @param word the command: {@code start}, {@code stop}, {@code status} or {@code fence}
+     * @param run the run of the package
+     * @param stays whether processes that the command starts may continue after it has ended
+     */
+    Execution call(NodeExec exec, String word, PackageToken run, Duration timeout, boolean stays)
+            throws InterruptedException;
+
+    /**
+     * Returns a shell command that stops the package. It ends with 0 as soon as the status is that of a stopped package, and with 1 if the
+     * stop has failed. With {@code AWA_LOOK} it only checks the status once.
+     */
+    String stopLine(PackageToken run);
+
+    /** Returns what to add to the message about a failed command, if the file suggests a cause; otherwise an empty text. */
+    default String doubt(String word) {
+        return "";
+    }
+
+    /** Describes how a command has ended, as the end of a sentence. */
+    default String describe(String word, Execution execution) {
+        return ExitDescriptions.describe(execution) + (execution.isDone() ? "" : doubt(word));
+    }
+
+    /** Says what is wrong with a package that runs only in part. */
+    default String describeDegraded(Execution status) {
+        return "only a part of it runs";
+    }
+
+    /** Returns what to add to the message about a failed {@link #stopLine} with this output. */
+    default String describeStop(String output) {
+        String doubt = doubt("stop");
+        return ExitDescriptions.lastLine(output) + (doubt.isEmpty() ? doubt("status") : doubt);
+    }
+
+    /** Returns the resources, in the order in which they start; none if the package has commands instead. */
+    default List<Resource> resources() {
+        return List.of();
+    }
+}

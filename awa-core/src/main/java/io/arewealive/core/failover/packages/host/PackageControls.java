@@ -1,0 +1,99 @@
+package io.arewealive.core.failover.packages.host;
+
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.base.values.IpPrefix;
+import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.agents.ResourceAction;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.settings.PackageSettings;
+import io.arewealive.show.FailureText;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the packages that this node can run: those for which it has a control script, or the right to assign their addresses.
+ */
+public final class PackageControls {
+
+    private static final AsyncLogger LOG = AsyncLogger.of(PackageControls.class);
+    private static final int MAX_RESOURCES = 4_096;
+
+    private final Threads threads;
+    private final PackageSettings settings;
+
+    private final AddressRights rights;
+    private final Map<String, List<String>> logged = new HashMap<>();
+    private final Map<Resource, Map<ResourceAction, Duration>> advisedLimits =
+            Collections.synchronizedMap(new BoundedMap<>(MAX_RESOURCES));
+
+    public PackageControls(Threads threads, PackageSettings settings, NodeExec exec) {
+        this.threads = threads;
+        this.settings = settings;
+
+        this.rights = new AddressRights(exec);
+    }
+
+    /**
+     * What this node has for a package.
+     *
+     * @param control empty if this node cannot or may not run it
+     * @param defect why its control script cannot be used, if this node has one
+     */
+    public record Found(Optional<PackageControl> control, Optional<String> defect) {
+        public static final Found NOTHING = new Found(Optional.empty(), Optional.empty());
+    }
+
+    public Found find(String name, PackageDefinition definition) {
+        Optional<ControlScript> script = Optional.empty();
+        Optional<String> defect;
+        try {
+            if (definition.scripted() && settings.scripts().isPresent()) {
+                script = ControlScript.find(settings.scripts().get(), name, threads.node());
+            }
+            defect = script.flatMap(ControlScript::refusal);
+        } catch (IOException | RuntimeException e) { // whatever a file contains, it affects only its package
+            defect = Optional.of(FailureText.firstLine(e));
+        }
+        boolean isMissing = definition.scripted() && script.isEmpty();
+        Optional<String> refusal = defect.or(() -> isMissing ? Optional.empty() : refusal(definition));
+        log(
+                name,
+                refusal.map(why -> List.of("it cannot run on this node: " + why))
+                        .orElse(script.map(ControlScript::warnings).orElse(List.of())));
+        if (isMissing || refusal.isPresent()) {
+            return new Found(Optional.empty(), defect);
+        }
+        PackageControl control = script.<PackageControl>map(each ->
+                        each.resources().isEmpty() ? each : new ResourceControl(each, definition, advisedLimits))
+                .orElseGet(() -> new AddressOnlyControl(name));
+        return new Found(Optional.of(control), Optional.empty());
+    }
+
+    /**
+     * Returns why the addresses of a package are not allowed. Any client may write definitions, so the configuration of this node limits
+     * which addresses of its host they can change.
+     */
+    private Optional<String> refusal(PackageDefinition definition) {
+        return definition.addresses().stream()
+                .filter(each ->
+                        !IpPrefix.contain(settings.networks(), each.prefix().address()))
+                .findFirst()
+                .map(each -> "its address " + each.prefix().ip() + " is in no network that this node allows;"
+                        + " add its network to awa.packages.networks, and restart the node")
+                .or(() -> definition.addresses().isEmpty() ? Optional.empty() : rights.refusal());
+    }
+
+    private void log(String name, List<String> warnings) {
+        if (!warnings.equals(logged.put(name, warnings))) {
+            warnings.forEach(each -> LOG.warn("node={} package {}: {}", threads.node(), name, each));
+        }
+    }
+}

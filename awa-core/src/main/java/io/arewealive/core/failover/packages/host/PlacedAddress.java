@@ -1,0 +1,227 @@
+package io.arewealive.core.failover.packages.host;
+
+import io.arewealive.core.base.values.IpPrefix;
+import io.arewealive.core.failover.packages.records.ServiceAddress;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.process.ProgramCall;
+import io.arewealive.exec.Execution;
+import io.arewealive.exec.Execution.ExecutionOutcome;
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A service address on a network interface of this host, for one run of a package. Uses {@code ip}, and {@code arping} of iputils where it
+ * is installed.
+ */
+final class PlacedAddress {
+
+    /** The required programs are in directories that the PATH of a service may lack. */
+    private static final String PATH =
+            Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin") + ":/usr/sbin:/sbin";
+
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration UNIQUE_TIMEOUT = Duration.ofSeconds(4);
+    /** An address that an earlier run left behind expires within this time. */
+    private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(7);
+
+    private static final long POLL_MILLIS = 50;
+    private static final Pattern REPLY = Pattern.compile("(?i)reply from \\S+ \\[([0-9a-f:]+)]");
+    private static final Pattern NEIGHBOUR = Pattern.compile("lladdr ([0-9a-f:]+)");
+
+    private final PackageToken run;
+    private final ServiceAddress address;
+    private final String device;
+    /** The network of another address of the interface that contains this one. */
+    private final Optional<IpPrefix> network;
+    /**
+     * A host prefix if the interface has another address in the same network. Otherwise this address could become the primary one, and the
+     * kernel deletes the secondary addresses of a network together with the primary one.
+     */
+    private final IpPrefix placed;
+
+    private final NodeExec exec;
+    private final LongSupplier nanos;
+    private OptionalLong validUntilNanos = OptionalLong.empty();
+
+    /** @throws IOException if no network interface of this host is suitable */
+    PlacedAddress(PackageToken run, ServiceAddress address, NodeExec exec, LongSupplier nanos) throws IOException {
+        this.run = run;
+        this.address = address;
+        this.exec = exec;
+        this.nanos = nanos;
+        this.device = findDevice()
+                .orElseThrow(() -> new IOException("no network interface of this node has an address in the network of "
+                        + address + "; name the interface with netdev"));
+        this.network = Optional.ofNullable(NetworkInterface.getByName(device)).flatMap(this::networkOn);
+        IpPrefix prefix = address.prefix();
+        this.placed = network.isPresent()
+                ? new IpPrefix(prefix.address(), prefix.address().getAddress().length * Byte.SIZE)
+                : prefix;
+    }
+
+    /** Returns the interface of this host to which the address is assigned. */
+    private Optional<String> findDevice() throws SocketException {
+        return address.device().isPresent()
+                ? address.device()
+                : NetworkInterface.networkInterfaces()
+                        .filter(each -> networkOn(each).isPresent())
+                        .map(NetworkInterface::getName)
+                        .findFirst();
+    }
+
+    /** Returns the network of another address of this interface, if it contains the service address. */
+    private Optional<IpPrefix> networkOn(NetworkInterface device) {
+        return device.getInterfaceAddresses().stream()
+                .filter(own -> !own.getAddress().equals(address.prefix().address()) && own.getNetworkPrefixLength() > 0)
+                .map(own -> new IpPrefix(own.getAddress(), own.getNetworkPrefixLength()))
+                .filter(own -> own.contains(address.prefix().address()))
+                .findFirst();
+    }
+
+    /** Returns the line from which the stop supervisor reads the address to remove. */
+    String line() {
+        return placed + " " + device;
+    }
+
+    /** Rejects an address that the host has permanently, because it would be removed together with the package. */
+    void requireNotOwn() throws IOException, InterruptedException {
+        long until = nanos.getAsLong() + EXPIRY_TIMEOUT.toNanos();
+        while (NetworkInterface.getByInetAddress(address.prefix().address()) != null) {
+            if (nanos.getAsLong() - until > 0) {
+                throw new IOException(
+                        "this node has its address " + ip() + " already, and AWA did not assign it; remove it"
+                                + " from the host, or choose another address");
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    /** Assigns the address to the interface, or renews its lifetime. Returns the problem. */
+    Optional<String> assign(int seconds) throws InterruptedException {
+        String time = Integer.toString(seconds);
+        long now = nanos.getAsLong();
+        Execution put = call(
+                CALL_TIMEOUT,
+                "ip",
+                "address",
+                "replace",
+                placed.toString(),
+                "dev",
+                device,
+                "valid_lft",
+                time,
+                "preferred_lft",
+                isIpv6() ? "0" : time); // not preferred as the source of outgoing connections
+        if (put.isDone()) {
+            validUntilNanos = OptionalLong.of(now + Duration.ofSeconds(seconds).toNanos());
+        }
+        boolean isLate = put.outcome() == ExecutionOutcome.NOT_BEGUN
+                && validUntilNanos.isPresent()
+                && nanos.getAsLong() - validUntilNanos.getAsLong()
+                        < 0; // there is time for another renewal before it expires
+        return put.isDone() || isLate || put.exitCode().equals(OptionalLong.of(PackageToken.FORBIDDEN))
+                ? Optional.empty()
+                : Optional.of("its address " + ip() + " cannot be assigned to " + device + ": "
+                        + put.err().strip());
+    }
+
+    /** Removes the address from the interface. */
+    void remove() throws InterruptedException {
+        var unused = call(CALL_TIMEOUT, "ip", "address", "del", placed.toString(), "dev", device);
+    }
+
+    /** Detects a host that already uses the address, before it is assigned here; for IPv6 the kernel does that. Returns the problem. */
+    Optional<String> duplicate(Duration answer) throws InterruptedException {
+        if (isIpv6()) {
+            return Optional.empty();
+        }
+        var unused = call(CALL_TIMEOUT, "ip", "neighbour", "delete", ip(), "dev", device); // of the previous node
+        try {
+            KernelArp.resolve(address.prefix().address());
+        } catch (IOException e) {
+            return Optional.empty(); // the network is not reachable
+        }
+        Thread.sleep(answer.toMillis());
+        Matcher neighbour = NEIGHBOUR.matcher(call(CALL_TIMEOUT, "ip", "neighbour", "show", "to", ip(), "dev", device)
+                .out());
+        return neighbour.find() ? Optional.of(isTaken(neighbour.group(1) + " answers")) : Optional.empty();
+    }
+
+    /** Detects a second host while the address is assigned here, which only {@code arping} of iputils can do. Returns the problem. */
+    Optional<String> conflict(Duration answer) throws InterruptedException {
+        if (isIpv6()) {
+            return Optional.empty();
+        }
+        Matcher reply = REPLY.matcher(
+                call(answer, "arping", "-D", "-c", "1", "-I", device, ip()).out());
+        return reply.find() ? Optional.of(isTaken(reply.group(1) + " answers")) : Optional.empty();
+    }
+
+    /**
+     * Waits until the kernel has verified that no other host has an IPv6 address; programs cannot listen on it before. Returns the problem.
+     */
+    Optional<String> awaitUnique() throws InterruptedException {
+        long until = nanos.getAsLong() + UNIQUE_TIMEOUT.toNanos();
+        while (isIpv6()) {
+            String shown = call(CALL_TIMEOUT, "ip", "-o", "address", "show", "dev", device, "to", ip())
+                    .out();
+            if (shown.contains("dadfailed")) {
+                return Optional.of(isTaken("another host answers"));
+            }
+            if (!shown.contains("tentative")) {
+                break;
+            }
+            if (nanos.getAsLong() - until > 0) {
+                return Optional.of("the kernel has not determined in time whether " + ip() + " is taken");
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+        return Optional.empty();
+    }
+
+    /** Announces the address to the network; for IPv6 the kernel does that. */
+    void announce(Duration most) throws InterruptedException {
+        if (isIpv6()) {
+            return;
+        }
+        try {
+            KernelArp.announce(address.prefix().address(), network.orElse(placed));
+        } catch (IOException e) {
+            // the address expired, or the interface is down
+        }
+        var unused = call(most, "arping", "-U", "-c", "1", "-I", device, ip());
+    }
+
+    private String isTaken(String byWhom) {
+        return "its address " + ip() + " is taken: " + byWhom + " for it on " + device;
+    }
+
+    private String ip() {
+        return address.prefix().ip();
+    }
+
+    private boolean isIpv6() {
+        return address.prefix().address() instanceof Inet6Address;
+    }
+
+    /** Runs a program, unless the package is already being stopped. */
+    private Execution call(Duration timeout, String... argv) throws InterruptedException {
+        var environment = new TreeMap<>(run.environment());
+        environment.putAll(Map.of("PATH", PATH, "LC_ALL", "C"));
+        return exec.runUnrecorded(
+                argv[0],
+                new ProgramCall(run.auxiliary(argv), Optional.empty(), Optional.empty(), environment, timeout, true)
+                        .forPackage()
+                        .startingNoPrograms());
+    }
+}

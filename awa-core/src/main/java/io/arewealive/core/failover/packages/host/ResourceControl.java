@@ -1,0 +1,274 @@
+package io.arewealive.core.failover.packages.host;
+
+import io.arewealive.core.failover.agents.OcfCodes;
+import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.agents.ResourceAction;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.process.ExitDescriptions;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.process.ProgramCall;
+import io.arewealive.core.process.ShellText;
+import io.arewealive.exec.Execution;
+import io.arewealive.exec.Execution.ExecutionOutcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Controls the resources of a package file, and translates their exit codes into those of a {@link ControlScript}.
+ *
+ * @param script the file, which may also have a fence command
+ * @param advised the time limits that the agents advise. The probe that precedes each start fills it; thread-safe
+ */
+record ResourceControl(
+        ControlScript script, PackageDefinition definition, Map<Resource, Map<ResourceAction, Duration>> advised)
+        implements PackageControl {
+    private static final long FAILED = 4;
+    private static final long NO_PROGRAM = 127;
+
+    /** Precedes the output of the stop of a resource. */
+    private static final String STOPPING = "stopping ";
+
+    @Override
+    public String name() {
+        return script.name();
+    }
+
+    @Override
+    public boolean hasFence() {
+        return script.hasFence();
+    }
+
+    @Override
+    public List<Resource> resources() {
+        return script.resources();
+    }
+
+    @Override
+    public Execution call(NodeExec exec, String word, PackageToken run, Duration timeout, boolean stays)
+            throws InterruptedException {
+        var calls = new Calls(exec, run, timeout);
+        return switch (word) {
+            case "start" -> calls.start();
+            case "stop" -> calls.stop();
+            case "status" -> run.equals(PackageToken.NONE) ? calls.probe() : calls.monitor();
+            default -> script.call(exec, word, run, timeout, stays);
+        };
+    }
+
+    @Override
+    public String describe(String word, Execution execution) {
+        return word.equals(ControlFile.FENCE) ? script.describe(word, execution) : execution.err();
+    }
+
+    @Override
+    public String describeDegraded(Execution status) {
+        return status.err();
+    }
+
+    /** A limit in the file replaces the advice of the agents. */
+    private Duration limit(Resource resource, ResourceAction action, Duration left) {
+        boolean isChosen = !script.lines()
+                .orElseThrow()
+                .properties()
+                .getOrDefault(action.variable(), "")
+                .isEmpty();
+        Duration own =
+                isChosen ? left : advised.getOrDefault(resource, Map.of()).getOrDefault(action, left);
+        return Duration.ofMillis(Math.max(1, Math.min(own.toMillis(), left.toMillis())));
+    }
+
+    /**
+     * A resource is stopped if its probe says so, or if its stop has succeeded and the probe does not contradict that, or if its agent
+     * cannot work and has not started it. The resources before one that is not stopped get no stop, because it still uses them.
+     */
+    @Override
+    public String stopLine(PackageToken run) {
+        var line = new StringBuilder(script.exports(run));
+        for (int index = resources().size() - 1; index >= 0; index--) {
+            Resource resource = resources().get(index);
+            line.append("""
+                    code=1; [ -n "$AWA_LOOK" ] || { printf '\\n%%s\\n' %s; (%s) 2>&1; code=$?; }; \
+                    (%s) >/dev/null 2>&1; \
+                    case $code:$? in *:7) ;; 0:0|0:8|0:19[01]) exit 1 ;; 0:*) ;; *:[2-6]|*:12[67]) [ -e %s ] || exit 1 ;; *) exit 1 ;; esac;\s""".formatted(
+                            ShellText.quoted(STOPPING + resource.label()),
+                            limited(resource, ResourceAction.STOP),
+                            limited(resource, ResourceAction.MONITOR),
+                            ShellText.quoted(run.unstarted(index).toString())));
+        }
+        return line + "exit 0";
+    }
+
+    private String limited(Resource resource, ResourceAction action) {
+        Duration limit = limit(resource, action, definition.stop());
+        return resource.command(
+                new Resource.Call(
+                        action,
+                        action == ResourceAction.STOP ? stopShare(resource, limit) : limit,
+                        Duration.ZERO,
+                        script.node()),
+                "timeout -s KILL " + Math.max(1, limit.toSeconds()) + " ");
+    }
+
+    /** Agents become forceful shortly before the limit that they receive, so each must leave time for the others. */
+    private Duration stopShare(Resource resource, Duration limit) {
+        long total = resources().stream().mapToLong(this::stopWeight).sum();
+        return Duration.ofSeconds(
+                Math.max(1, Math.min(limit.toSeconds(), definition.stop().toSeconds() * stopWeight(resource) / total)));
+    }
+
+    private long stopWeight(Resource resource) {
+        return advised.getOrDefault(resource, Map.of())
+                .getOrDefault(ResourceAction.STOP, Duration.ofMinutes(1))
+                .toSeconds();
+    }
+
+    @Override
+    public String describeStop(String output) {
+        for (Resource resource : resources()) {
+            String heading = STOPPING + resource.label() + "\n";
+            int at = output.lastIndexOf(heading);
+            if (at >= 0) {
+                return ": " + resource.label() + " is not stopped"
+                        + resource.reason(output.substring(at + heading.length()));
+            }
+        }
+        return "";
+    }
+
+    /** The calls for one command, which share its time limit. */
+    private final class Calls {
+        private final NodeExec exec;
+        private final PackageToken run;
+        private Duration left;
+
+        Calls(NodeExec exec, PackageToken run, Duration timeout) {
+            this.exec = exec;
+            this.run = run;
+            this.left = timeout;
+        }
+
+        Execution start() throws InterruptedException {
+            for (Resource resource : resources()) {
+                Execution started = call(resource, ResourceAction.START, Duration.ZERO);
+                if (!started.isDone()) {
+                    markUnstarted(resources().indexOf(resource)
+                            + (OcfCodes.isUnusable(started.exitCode().orElse(0)) ? 0 : 1));
+                    return failure(resource, started, FAILED);
+                }
+            }
+            return result(0, "");
+        }
+
+        private void markUnstarted(int first) {
+            try {
+                for (int index = first; index < resources().size(); index++) {
+                    Files.writeString(run.unstarted(index), "");
+                }
+            } catch (IOException e) {
+                // they count as started
+            }
+        }
+
+        Execution stop() throws InterruptedException {
+            Execution stopped = shell(stopLine(run), left, false);
+            return stopped.isDone() ? stopped : result(FAILED, "failed" + describeStop(stopped.out()));
+        }
+
+        Execution monitor() throws InterruptedException {
+            Execution worst = result(0, "");
+            for (Resource resource : resources()) {
+                Execution status = call(
+                        resource,
+                        ResourceAction.MONITOR,
+                        Collections.max(List.of(definition.pace(), Duration.ofSeconds(1))));
+                if (status.exitCode().orElse(-1) == OcfCodes.DEGRADED) {
+                    worst = result(
+                            ControlScript.DEGRADED, resource.label() + " is degraded" + reason(resource, status));
+                } else if (!status.isDone()) {
+                    return failure(resource, status, FAILED);
+                }
+            }
+            return worst;
+        }
+
+        /** An agent that cannot work here must not hide another resource that runs. */
+        Execution probe() throws InterruptedException {
+            Optional<Execution> unusable = Optional.empty();
+            Optional<Execution> unknown = Optional.empty();
+            for (Resource resource : resources()) {
+                learnLimits(resource);
+                Execution status = call(resource, ResourceAction.MONITOR, Duration.ZERO);
+                long code = status.exitCode().orElse(-1);
+                if (code == OcfCodes.SUCCESS || code == OcfCodes.DEGRADED) {
+                    return result(ControlScript.DEGRADED, "reports that " + resource.label() + " runs");
+                } else if (OcfCodes.isUnusable(code)) {
+                    unusable = unusable.or(() -> Optional.of(failure(resource, status, NO_PROGRAM)));
+                } else if (code != OcfCodes.NOT_RUNNING) {
+                    unknown = unknown.or(() -> Optional.of(failure(resource, status, FAILED)));
+                }
+            }
+            return unknown.orElse(unusable.orElse(result(ControlScript.STOPPED, "")));
+        }
+
+        private void learnLimits(Resource resource) throws InterruptedException {
+            try {
+                if (!advised.containsKey(resource)) {
+                    advised.put(resource, resource.inspect(exec).limits());
+                }
+            } catch (IOException e) {
+                // the limits of the package apply, and the probe reports an agent that is missing
+            }
+        }
+
+        private Execution call(Resource resource, ResourceAction action, Duration interval)
+                throws InterruptedException {
+            var call = new Resource.Call(action, limit(resource, action, left), interval, script.node());
+            Execution execution = shell(
+                    script.exports(run) + resource.command(call, ""), call.limit(), action == ResourceAction.START);
+            left = left.minus(execution.took());
+            return execution;
+        }
+
+        /** The braces keep the shell from running a line of which it has received only a part. */
+        private Execution shell(String line, Duration limit, boolean stays) throws InterruptedException {
+            var job = new ProgramCall(
+                    stays ? run.marked("/bin/sh") : List.of("/bin/sh"),
+                    Optional.empty(),
+                    Optional.empty(),
+                    run.environment(),
+                    limit,
+                    stays);
+            return exec.runUnrecorded(
+                    "package " + name(),
+                    job.withInput("{ " + line + "; } </dev/null\n").forPackage());
+        }
+    }
+
+    private static Execution failure(Resource resource, Execution call, long code) {
+        boolean hasCode = call.outcome() == ExecutionOutcome.FAILED;
+        String how = hasCode
+                ? "returned " + OcfCodes.describe(call.exitCode().orElseThrow())
+                : ExitDescriptions.outcome(call);
+        String text = "failed at " + resource.label() + ", which " + how + reason(resource, call);
+        return hasCode ? result(code, text) : result(call.outcome(), OptionalLong.empty(), text);
+    }
+
+    private static String reason(Resource resource, Execution call) {
+        return resource.reason(call.out() + "\n" + call.err());
+    }
+
+    private static Execution result(long code, String text) {
+        return result(code == 0 ? ExecutionOutcome.DONE : ExecutionOutcome.FAILED, OptionalLong.of(code), text);
+    }
+
+    private static Execution result(ExecutionOutcome outcome, OptionalLong code, String text) {
+        return new Execution(0, "resources", Instant.EPOCH, Duration.ZERO, outcome, code, "", text);
+    }
+}

@@ -1,0 +1,282 @@
+package io.arewealive.core.failover.packages.host;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.process.guard.CrashNotifier;
+import io.arewealive.core.process.guard.GuardEndpoint;
+import io.arewealive.core.process.guard.ShellFinder;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Controls a shell outside this process that stops its packages: on request, when the permission to run them expires, and when this process
+ * has ended. It can be used until its secret is revealed: after it has sent the secret, or has been killed, it must be replaced.
+ * Thread-safe.
+ */
+public final class StopSupervisor implements AutoCloseable {
+
+    private static final Path UPTIME = Path.of("/proc/uptime");
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration EXIT_GRACE = Duration.ofMillis(200);
+
+    /** The file with the process id of the shell. */
+    static final String PID = "pid";
+    /** Tells the shell of an earlier start to hand over packages that it could not stop. */
+    static final String SUCCESSOR_MARK = "next";
+
+    private static final int HUNDREDTHS = 100;
+
+    private final String secret = CrashNotifier.newSecret();
+    private final Path directory;
+    private final String here;
+    private final Process process;
+    private final Map<String, CompletableFuture<String>> expected = new ConcurrentHashMap<>();
+    private List<GuardEndpoint> successors = List.of();
+
+    /**
+     * Starts the shell.
+     *
+     * @param directory an existing directory that no other shell uses
+     * @param here identifies the packages of this start of this node among all on this host, including those of other clusters
+     * @throws IOException if the host has no suitable shell
+     */
+    public StopSupervisor(Threads threads, Path directory, String here) throws IOException {
+        this.directory = directory;
+        this.here = here;
+        if (!Files.isReadable(UPTIME)) {
+            throw new IOException("failover packages require Linux");
+        }
+        this.process = ShellFinder.ofDefaultPath()
+                .inheritingEnvironment()
+                .start(
+                        "awa-packages of " + threads.node(),
+                        StopSupervisor.class,
+                        "stop-supervisor.sh",
+                        directory.toString(),
+                        ProcessBuilder.Redirect.PIPE);
+        threads.single("awa-stop-replies-" + threads.node(), this::listen).start();
+        Files.writeString(directory.resolve(PID), process.pid() + "", US_ASCII);
+        Files.deleteIfExists(directory.resolve(SUCCESSOR_MARK));
+        ask("watch", here, secret);
+    }
+
+    /**
+     * The runs on this node that stop before another one.
+     *
+     * @param first the {@link PackageToken#started} file of each
+     * @param limit how long the stop waits for them
+     */
+    public record Order(List<Path> first, Duration limit) {
+        public static final Order NONE = new Order(List.of(), Duration.ZERO);
+    }
+
+    /** Sets for which runs the stop of a registered package waits. They may belong to the other supervisor of this node. */
+    public void setOrder(long token, Order order) throws IOException {
+        String files = order.first().stream()
+                .map(file -> " " + directory.relativize(file))
+                .collect(Collectors.joining());
+        send("after " + token + " " + order.limit().toMillis() / 10 + files + "\n");
+    }
+
+    /** Returns the digest of the secret that proves that the packages are stopped. It is published in advance. */
+    public String exitProofDigest() {
+        return CrashNotifier.digestOf(secret);
+    }
+
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Returns whether the shell keeps running. One that no longer responds because its work is done gets a moment to end. */
+    public boolean keepsRunning() throws InterruptedException {
+        return !process.waitFor(EXIT_GRACE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Registers the stop command of a package. Must be called before the package is started.
+     *
+     * @param trouble the secret of this run that the shell sends if it cannot stop the package after the end of this process
+     * @param stop a shell command without line breaks that ends with 0 when the package is stopped
+     * @param limit the time limit for the command
+     * @throws IOException if the shell does not confirm it
+     */
+    public void register(long token, Duration limit, String trouble, String stop) throws IOException {
+        ask("held", token + "", stopArguments(limit, trouble, stop));
+    }
+
+    /** Changes what was {@linkplain #register registered}, without waiting for a shell that may be busy stopping packages. */
+    public void replaceStop(long token, Duration limit, String trouble, String stop) throws IOException {
+        send("held " + token + " " + stopArguments(limit, trouble, stop) + "\n");
+    }
+
+    private static String stopArguments(Duration limit, String trouble, String stop) throws IOException {
+        if (stop.contains("\n")) {
+            throw new IOException("the stop command contains a line break");
+        }
+        return Math.max(1, limit.toSeconds()) + " " + trouble + " " + stop;
+    }
+
+    /**
+     * Extends the permission to run all packages. The supplier is called after the clock has been read, so that a pause between the two
+     * shortens the permission and does not extend it.
+     *
+     * @param time returns the duration; empty if the previous permission remains valid
+     * @return whether there was a new duration
+     */
+    public boolean extendPermission(Supplier<Optional<Duration>> time) throws IOException {
+        long now = uptime();
+        Optional<Duration> more = time.get();
+        if (more.isPresent()) {
+            ask("until", now + more.get().toMillis() / 10 + "", "");
+        }
+        return more.isPresent();
+    }
+
+    /** Returns the hundredths of a second since the host was started. */
+    static long uptime() throws IOException {
+        String seconds = Files.readString(UPTIME, US_ASCII).split(" ", -1)[0];
+        return Math.round(Double.parseDouble(seconds) * HUNDREDTHS);
+    }
+
+    /**
+     * Stops a package and all its processes.
+     *
+     * @param limit the time limit that was registered
+     * @return the exit code of the stop command
+     */
+    public int stop(long token, Duration limit) throws IOException, InterruptedException {
+        var stopped = expect("stopped " + token);
+        ask("stop", token + "", "");
+        return Integer.parseInt(await(stopped, limit.plus(ANSWER_TIMEOUT)));
+    }
+
+    /** Returns how long ago this shell, or the one that it replaces, first found a registered package stopped. */
+    public Optional<Duration> stoppedFor(long token) {
+        try {
+            long since = Long.parseLong(
+                    Files.readString(mark(token, "stopped"), US_ASCII).strip());
+            return Optional.of(Duration.ofMillis((uptime() - since) * 10));
+        } catch (IOException | NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the end of the output of the last stop command. */
+    public String output(long token) {
+        try {
+            byte[] all = Files.readAllBytes(directory.resolve(token + ".log"));
+            int from = Math.max(0, all.length - 16 * 1024);
+            return new String(all, from, all.length - from, UTF_8);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Removes a stopped package. */
+    public void unregister(long token) throws IOException {
+        ask("free", token + "", "");
+    }
+
+    /** Sets the nodes that are notified when the packages are stopped. */
+    public synchronized void notifySuccessors(List<GuardEndpoint> whom) throws IOException {
+        List<GuardEndpoint> now =
+                whom.stream().filter(GuardEndpoint::isSafeForShell).limit(16).toList();
+        if (!now.equals(successors) && !now.isEmpty()) {
+            String all = now.stream().map(GuardEndpoint::toString).collect(Collectors.joining(" "));
+            ask("tell", all.substring(0, all.indexOf(' ')), all.substring(all.indexOf(' ') + 1));
+            successors = now;
+        }
+    }
+
+    /** Returns the prefix of the mark in the environment of all processes of a package; the number of the run follows. */
+    public String here() {
+        return here;
+    }
+
+    /** Returns the path of a file of a run: the mark that forbids its start, the process id of the start, or the addresses. */
+    public Path mark(long token, String end) {
+        return directory.resolve(token + "." + end);
+    }
+
+    private void ask(String word, String first, String rest) throws IOException {
+        var answer = expect("ok " + word + " " + first);
+        send(word + " " + first + (rest.isEmpty() ? "" : " " + rest) + "\n");
+        try {
+            String unused = await(answer, ANSWER_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private CompletableFuture<String> expect(String beginning) {
+        return expected.computeIfAbsent(beginning, unused -> new CompletableFuture<>());
+    }
+
+    private String await(CompletableFuture<String> answer, Duration most) throws IOException, InterruptedException {
+        try {
+            return answer.get(most.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw new IOException("the shell that stops packages does not answer", e);
+        } catch (ExecutionException e) {
+            throw new IOException("the shell that stops packages has ended", e);
+        }
+    }
+
+    private synchronized void send(String lines) throws IOException {
+        OutputStream pipe = process.getOutputStream();
+        pipe.write(lines.getBytes(UTF_8));
+        pipe.flush();
+    }
+
+    private void listen() {
+        try (BufferedReader lines = process.inputReader(UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                String[] words = line.split(" ", -1);
+                boolean stopped = words[0].equals("stopped") && words.length > 2;
+                String beginning = stopped ? "stopped " + words[1] : line.strip();
+                Optional.ofNullable(expected.remove(beginning))
+                        .ifPresent(future -> future.complete(stopped ? words[2] : ""));
+            }
+        } catch (IOException e) {
+            // the shell has ended
+        } finally {
+            expected.values().forEach(future -> future.completeExceptionally(new IOException("it has ended")));
+        }
+    }
+
+    /** Closes the pipe to the shell. It then stops the remaining packages, as if this process had ended. */
+    public void abandon() {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException e) {
+            // already ended
+        }
+    }
+
+    /** Ends the shell. Call it when no packages are registered. */
+    @Override
+    public void close() {
+        try {
+            ask("bye", "", "");
+        } catch (IOException e) {
+            // already ended
+        }
+    }
+}

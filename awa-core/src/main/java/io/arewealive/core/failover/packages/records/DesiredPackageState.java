@@ -1,0 +1,76 @@
+package io.arewealive.core.failover.packages.records;
+
+import io.arewealive.core.consensus.state.ResourceMaintenance;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The state that operators want for a package.
+ *
+ * @param run whether the package should run
+ * @param move the name of the node that an operator moved the package to, which is preferred to all others
+ * @param ban the names of nodes that must not run the package, and until when
+ * @param rest the maintenance window of the package
+ */
+public record DesiredPackageState(
+        boolean run, Optional<String> move, Map<String, Instant> ban, Optional<ResourceMaintenance> rest) {
+
+    /** The package runs on any node that can run it. */
+    public static final DesiredPackageState DEFAULT =
+            new DesiredPackageState(true, Optional.empty(), Map.of(), Optional.empty());
+
+    /** Copies the map. */
+    public DesiredPackageState {
+        ban = Map.copyOf(ban);
+    }
+
+    /** Returns a copy that should run, or should not. */
+    public DesiredPackageState running(boolean now) {
+        return new DesiredPackageState(now, move, ban, rest);
+    }
+
+    /** Returns a copy that prefers this node to all others, and lifts its ban. */
+    public DesiredPackageState movedTo(String node) {
+        return new DesiredPackageState(run, Optional.of(node), without(node), rest);
+    }
+
+    /** Returns a copy without a preferred node. */
+    public DesiredPackageState unbound() {
+        return new DesiredPackageState(run, Optional.empty(), ban, rest);
+    }
+
+    /** Returns a copy that bans this node until the given time. */
+    public DesiredPackageState banned(String node, Instant until) {
+        Map<String, Instant> all = new TreeMap<>(ban);
+        all.put(node, until);
+        return new DesiredPackageState(run, move.filter(to -> !to.equals(node)), all, rest);
+    }
+
+    /** Returns a copy without the ban of this node. */
+    public DesiredPackageState unbanned(String node) {
+        return new DesiredPackageState(run, move, without(node), rest);
+    }
+
+    /** Returns a copy with this maintenance window, or without one. */
+    public DesiredPackageState resting(Optional<ResourceMaintenance> now) {
+        return new DesiredPackageState(run, move, ban, now);
+    }
+
+    private Map<String, Instant> without(String node) {
+        Map<String, Instant> all = new TreeMap<>(ban);
+        all.remove(node);
+        return all;
+    }
+
+    public boolean isBanned(String node, Instant now) {
+        Instant until = ban.get(node);
+        return until != null && until.isAfter(now);
+    }
+
+    /** Returns the maintenance window, unless it is over. */
+    public Optional<ResourceMaintenance> restAt(Instant now) {
+        return rest.filter(each -> each.until().isAfter(now));
+    }
+}

@@ -1,0 +1,139 @@
+package io.arewealive.core.failover.packages.records;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The definition of a package, which applies to all nodes.
+ *
+ * @param start the time limit for a start
+ * @param stop the time limit for a stop, including the final status check. If it is unknown whether a node has ended, other nodes wait that
+ *     much longer
+ * @param status the time limit for a status check
+ * @param pace the interval between status checks
+ * @param prefer the names of the preferred nodes, in descending order
+ * @param failback whether the package returns to a preferred node when that is available again
+ * @param restarts how often a failed package is restarted on its node before another node takes over
+ * @param addresses the addresses at which clients reach the package, whichever node runs it
+ * @param scripted whether there is a control script; a package without one consists only of its addresses
+ * @param nodes the names of the nodes that may run the package; empty for all that can
+ * @param constraints the relations to other packages
+ * @param freezes whether the package continues without a quorum, in which case no other node takes over
+ * @param fences whether the control script can ensure that another node does not run the package
+ * @param watchdog whether a host resets itself if it does not stop the package in time
+ */
+public record PackageDefinition(
+        Duration start,
+        Duration stop,
+        Duration status,
+        Duration pace,
+        List<String> prefer,
+        boolean failback,
+        RestartLimit restarts,
+        List<ServiceAddress> addresses,
+        boolean scripted,
+        List<String> nodes,
+        PlacementConstraints constraints,
+        boolean freezes,
+        boolean fences,
+        boolean watchdog) {
+
+    /** The defaults for control scripts. */
+    public static final PackageDefinition DEFAULT = new PackageDefinition(
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(20),
+            Duration.ofSeconds(4),
+            List.of(),
+            false,
+            RestartLimit.NONE,
+            List.of(),
+            true,
+            List.of(),
+            PlacementConstraints.NONE,
+            false,
+            false,
+            false);
+
+    private static final int PREFERRED = 1_000;
+
+    /** The shortest {@link #stopAllowance}. */
+    static final Duration ADDRESSES_REMOVED = Duration.ofMillis(150);
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    /** Copies the lists. */
+    public PackageDefinition {
+        prefer = List.copyOf(prefer);
+        addresses = List.copyOf(addresses);
+        nodes = List.copyOf(nodes);
+    }
+
+    /** Returns a copy with these preferred nodes. */
+    public PackageDefinition preferring(List<String> nodes) {
+        return new PackageDefinition(
+                start,
+                stop,
+                status,
+                pace,
+                nodes,
+                failback,
+                restarts,
+                addresses,
+                scripted,
+                this.nodes,
+                constraints,
+                freezes,
+                fences,
+                watchdog);
+    }
+
+    /** Returns a copy with these relations to other packages. */
+    public PackageDefinition placed(PlacementConstraints how) {
+        return new PackageDefinition(
+                start, stop, status, pace, prefer, failback, restarts, addresses, scripted, nodes, how, freezes, fences,
+                watchdog);
+    }
+
+    /**
+     * Returns the definition of a package that consists only of addresses.
+     *
+     * @param nodes the names of the nodes that may run it, in order of preference; empty for all that can
+     */
+    public static PackageDefinition of(List<ServiceAddress> addresses, List<String> nodes) {
+        return new PackageDefinition(
+                SECOND,
+                Duration.ZERO,
+                SECOND,
+                SECOND,
+                nodes,
+                false,
+                RestartLimit.NONE,
+                addresses,
+                false,
+                nodes,
+                PlacementConstraints.NONE,
+                false,
+                false,
+                false);
+    }
+
+    /**
+     * Returns how long other nodes wait for the stop after the leadership of the previous node has expired: the time limit of the stop, and
+     * the time to start its programs.
+     */
+    public Duration stopAllowance() {
+        return scripted ? stop.plus(SECOND) : ADDRESSES_REMOVED;
+    }
+
+    /** Returns how long a move to another node should take at most. */
+    public Duration longestMove() {
+        return stopAllowance().plus(start);
+    }
+
+    /** Returns the priority of a node in the election. */
+    public int priorityOf(String node) {
+        int place = prefer.indexOf(node);
+        return place < 0 ? 0 : PREFERRED - place;
+    }
+}

@@ -1,0 +1,132 @@
+package io.arewealive.core.failover.packages.rules;
+
+import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.failover.LeadershipOptions;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Decides when this node joins the election for a package, leaves it, and hands the package over. Not thread-safe. */
+public final class CandidacyRules {
+    /** How long a closing node waits for dependent packages, beyond the time that their stops may take. */
+    public static final Duration CLOSE_MARGIN = Duration.ofSeconds(5);
+
+    private static final Duration PREFERRED_NODE_DELAY = Duration.ofSeconds(5);
+
+    /** When this node first saw a reason to move, and whether it has acted on it. */
+    private record PendingMove(String reason, long sinceNanos, boolean done) {}
+
+    private Optional<PendingMove> move = Optional.empty();
+    private OptionalLong wantedNanos = OptionalLong.empty();
+    private OptionalLong closingNanos = OptionalLong.empty();
+    private long resignedToken;
+    private boolean isEnding;
+
+    /**
+     * Evaluates the candidacy.
+     *
+     * @param hasRun whether this node has begun a run, and has not ended it
+     * @param isFit whether nothing on this node itself speaks against running the package
+     */
+    void decide(PackageStep step, boolean hasRun, boolean isFit) {
+        PackageView view = step.view();
+        if (!view.desired().run()) {
+            wantedNanos = OptionalLong.empty();
+        }
+        if (step.local().isClosing() && closingNanos.isEmpty()) {
+            closingNanos = OptionalLong.of(step.nanos());
+        }
+        Optional<LeadershipOptions> options =
+                isFit && view.isDefined() && closingNanos.isEmpty() && !isBlockedOnEarlierVersion(step)
+                        ? step.placement().options(view.name())
+                        : Optional.empty();
+        Optional<PackageDecision.Enter> entered = step.local().candidacy();
+        if (entered.isEmpty()) {
+            options.filter(any -> !hasRun && mayEnter(step))
+                    .ifPresent(each -> step.decide(new PackageDecision.Enter(view.definition(), each)));
+        } else if (options.isEmpty() || (!hasRun && !entered.get().definition().equals(view.definition()))) {
+            // A running package is stopped as it was started. A new definition applies from the next start.
+            if (haveFollowersStopped(step, hasRun)) {
+                giveUp(step, new PackageDecision.Leave());
+            }
+        } else {
+            if (!entered.get().options().equals(options.get())) {
+                step.decide(new PackageDecision.Enter(entered.get().definition(), options.get()));
+            }
+            moveIfNeeded(step, hasRun);
+        }
+    }
+
+    /** Such a node ends the blocked state only while the package has no holder. */
+    private static boolean isBlockedOnEarlierVersion(PackageStep step) {
+        return step.view().implied().filter(Presence::isStray).isPresent();
+    }
+
+    /** A candidate releases the lease of its former process, so the package must be recorded as stopped before. */
+    private boolean mayEnter(PackageStep step) {
+        if (step.view().mayRunHere()
+                || step.local().hasFormerSupervisor()
+                || (step.view().definition().scripted()
+                        && !step.hasReported(step.self().id()))) {
+            return false;
+        }
+        wantedNanos = OptionalLong.of(wantedNanos.orElse(step.nanos()));
+        return step.hasElapsed(wantedNanos.getAsLong(), PREFERRED_NODE_DELAY)
+                || !step.placement().isBetterNodeComing(step.view().name());
+    }
+
+    private boolean haveFollowersStopped(PackageStep step, boolean hasRun) {
+        String name = step.view().name();
+        boolean isOverdue = closingNanos.isPresent()
+                && step.hasElapsed(
+                        closingNanos.getAsLong(),
+                        step.placement().relations().longestWait(name).plus(CLOSE_MARGIN));
+        isEnding = hasRun && !isOverdue && step.placement().isNeeded(name);
+        return !isEnding;
+    }
+
+    /** Hands the package over once for each reason, but not while it could not start on the other node. */
+    private void moveIfNeeded(PackageStep step, boolean hasRun) {
+        Optional<PackageRules.Move> wanted =
+                step.placement().findMove(step.view().name());
+        isEnding = false;
+        if (wanted.isEmpty()) {
+            move = Optional.empty();
+        } else if (lease(step).isPresent()) {
+            PendingMove pending = move.filter(
+                            each -> each.reason().equals(wanted.get().reason()))
+                    .orElse(new PendingMove(wanted.get().reason(), step.nanos(), false));
+            boolean isDue = !pending.done()
+                    && step.hasElapsed(pending.sinceNanos(), wanted.get().steady())
+                    && step.isStoppedElsewhere()
+                    && haveFollowersStopped(step, hasRun);
+            move = Optional.of(isDue ? new PendingMove(pending.reason(), step.nanos(), true) : pending);
+            if (isDue) {
+                resign(step, wanted.get().rest());
+            }
+        }
+    }
+
+    void resign(PackageStep step, Duration pause) {
+        giveUp(step, new PackageDecision.Resign(pause));
+    }
+
+    private void giveUp(PackageStep step, PackageDecision how) {
+        step.local().lease().ifPresent(lease -> resignedToken = lease.token());
+        step.decide(how);
+    }
+
+    /** Returns the leadership of this node, unless it is giving it up. */
+    Optional<LocalNode.Lease> lease(PackageStep step) {
+        return step.local()
+                .lease()
+                .filter(lease -> lease.token() != resignedToken
+                        && step.local().candidacy().isPresent());
+    }
+
+    /** Returns whether the package waits with its stop for the packages that depend on it. They learn that from its report. */
+    boolean isEnding() {
+        return isEnding;
+    }
+}

@@ -1,0 +1,138 @@
+package io.arewealive.core.failover.packages.rules;
+
+import io.arewealive.core.failover.leadership.LeadershipView;
+import io.arewealive.core.failover.packages.records.DesiredPackageState;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The state of all packages at one moment, as known to this node.
+ *
+ * @param records the records from which it was read
+ * @param definitions the definitions, by the name of the package
+ * @param desiredStates what operators want of each package, with the revision of the record
+ * @param packages the status of each package
+ * @param status the status of the nodes
+ * @param reporters the incarnations of the nodes that report their {@link Presence}, including this one
+ * @param wall the time of the cluster
+ */
+public record PackagesSnapshot(
+        RecordSnapshot records,
+        SortedMap<String, PackageDefinition> definitions,
+        Map<String, DesiredPackage> desiredStates,
+        Map<String, PackageStatus> packages,
+        ClusterStatus status,
+        Map<NodeId, Long> reporters,
+        Instant wall) {
+
+    /** The desired state of a package and the revision of its record; 0 if there is none. */
+    public record DesiredPackage(DesiredPackageState desired, long revision) {
+        private static final DesiredPackage NONE = new DesiredPackage(DesiredPackageState.DEFAULT, 0);
+    }
+
+    public static PackagesSnapshot read(
+            RecordSnapshot records, ClusterStatus status, Map<NodeId, Long> reporters, Instant wall) {
+        SortedMap<String, PackageDefinition> definitions = PackageRecords.definitions(records);
+        Map<String, DesiredPackage> desiredStates = new TreeMap<>();
+        definitions
+                .keySet()
+                .forEach(name -> records.find(PackageRecords.DESIRED_STATES, name)
+                        .ifPresent(desired -> desiredStates.put(
+                                name,
+                                new DesiredPackage(desired, records.revision(PackageRecords.DESIRED_STATES, name)))));
+        Map<String, PackageStatus> packages = new TreeMap<>();
+        PackageSection.read(records, LeadershipView.of(records, true).leaderships()).stream()
+                .filter(each -> definitions.containsKey(each.name()))
+                .forEach(each -> packages.put(each.name(), each));
+        return new PackagesSnapshot(records, definitions, desiredStates, packages, status, reporters, wall);
+    }
+
+    public DesiredPackage desired(String name) {
+        return desiredStates.getOrDefault(name, DesiredPackage.NONE);
+    }
+
+    /** Returns the name of this node. */
+    String self() {
+        return status.viewer();
+    }
+
+    /** Returns the names of the candidates. */
+    List<String> candidates(String name) {
+        return Optional.ofNullable(packages.get(name))
+                .map(PackageStatus::candidates)
+                .orElse(List.of());
+    }
+
+    /** Returns the node that holds the package. */
+    Optional<LeaderRecord> holder(String name) {
+        return PackageView.leadershipOf(name, records).held().map(HeldLease::holder);
+    }
+
+    public PackageView view(String name) {
+        return new PackageView(name, records, status, wall);
+    }
+
+    /** Returns the incarnation of a node; 0 if it runs no packages, or an earlier version. */
+    long incarnationOf(NodeId node) {
+        return reporters.getOrDefault(node, 0L);
+    }
+
+    /** Returns whether the current process of a node has reported in the current round, or need not. */
+    boolean hasReported(PackageView view, NodeId node) {
+        long known = incarnationOf(node);
+        // In a large cluster, the record of a restarted node can arrive long before its facts.
+        boolean isDistant = view.row(node).flatMap(NodeStatus::reportedBy).isPresent();
+        return view.presence(node)
+                .filter(each -> each.state() == Presence.State.OVERRULED
+                        || (each.round() == view.round()
+                                && (isDistant
+                                        ? each.host().incarnation() >= known
+                                        : each.host().incarnation() == known)))
+                .isPresent();
+    }
+
+    boolean isNode(String node, Predicate<NodeStatus> which) {
+        return status.nodes().stream().anyMatch(each -> each.name().equals(node) && which.test(each));
+    }
+
+    /** Returns whether the node can run packages now. */
+    static boolean isAvailable(NodeStatus node) {
+        return node.state() == NodeState.ONLINE && !isInMaintenance(node);
+    }
+
+    /** Returns whether the node is not expected to run packages soon. A node whose state is still unknown may come up. */
+    static boolean isAway(NodeStatus node) {
+        return node.state() == NodeState.OFFLINE || node.state() == NodeState.LEFT || isInMaintenance(node);
+    }
+
+    /**
+     * Returns whether the node is in maintenance mode. Maintenance of the whole cluster does not count, because packages stay where they
+     * are then.
+     */
+    static boolean isInMaintenance(NodeStatus node) {
+        return node.maintenance().filter(window -> !window.wholeCluster()).isPresent();
+    }
+
+    /** Returns whether another node could run the package now. */
+    public boolean hasSuccessor(String name) {
+        return candidates(name).stream()
+                .anyMatch(each -> !each.equals(self()) && isNode(each, PackagesSnapshot::isAvailable));
+    }
+}

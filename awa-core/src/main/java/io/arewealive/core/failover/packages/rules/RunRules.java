@@ -1,0 +1,266 @@
+package io.arewealive.core.failover.packages.rules;
+
+import io.arewealive.core.failover.packages.records.HostGuard;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageReport;
+import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.failover.packages.records.RestartLimit;
+import io.arewealive.core.failover.packages.rules.LocalNode.Lease;
+import io.arewealive.failover.PackageStatus.PackageState;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * Decides when this node starts, checks, restarts and stops a package. A start needs the lease, the package stopped on all nodes, and a
+ * stored {@link Presence} that announces it. Each start is followed by stops until one succeeds. Not thread-safe.
+ */
+final class RunRules {
+    static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+    private static final Duration SHORT_DELAY = Duration.ofMillis(500);
+
+    private enum Phase {
+        IDLE,
+        /** The presence is being written. Nothing is started yet. */
+        ANNOUNCING,
+        STARTING,
+        RUNNING,
+        STOPPING
+    }
+
+    private final CandidacyRules candidacy;
+    private final ProbeRules probes;
+    private final PendingReports reports;
+
+    private Phase phase = Phase.IDLE;
+    private PackageDefinition definition = PackageDefinition.DEFAULT;
+    private Presence.Run run = Presence.Run.NONE;
+    private RestartLimit.Count restarts = RestartLimit.NONE.new Count();
+    private int attempt;
+    private long startedNanos;
+    private long call;
+    private long callRound;
+    private long nextCallNanos;
+
+    /** When other nodes may consider the package stopped, unless the lease is renewed. */
+    private long overdueNanos;
+
+    private Optional<CallResult> lastCheck = Optional.empty();
+    private Optional<String> failure = Optional.empty();
+    private Optional<String> stopProblem = Optional.empty();
+
+    RunRules(CandidacyRules candidacy, ProbeRules probes, PendingReports reports) {
+        this.candidacy = candidacy;
+        this.probes = probes;
+        this.reports = reports;
+    }
+
+    void decide(PackageStep step) {
+        switch (phase) {
+            case IDLE ->
+                candidacy.lease(step).filter(lease -> mayStart(step, lease)).ifPresent(lease -> announce(step, lease));
+            case ANNOUNCING ->
+                lease(step)
+                        .filter(lease -> mayStart(step, lease))
+                        .ifPresentOrElse(lease -> start(step, lease), () -> phase = Phase.IDLE);
+            case STARTING, RUNNING ->
+                lease(step).ifPresentOrElse(lease -> watch(step, lease), () -> stop(step, Optional.empty()));
+            case STOPPING -> callIfDue(step, PackageDecision.Stop::new);
+        }
+    }
+
+    private Optional<Lease> lease(PackageStep step) {
+        return candidacy.lease(step).filter(lease -> lease.token() == run.token());
+    }
+
+    private boolean mayStart(PackageStep step, Lease lease) {
+        if (!lease.holder().exitProofDigest().equals(step.local().stoppedDigest())) {
+            candidacy.resign(step, SHORT_DELAY); // the proof of the former stop supervisor would end this lease
+            return false;
+        }
+        if (step.placement().relations().apart(step.view().name()).stream().anyMatch(step.local()::runs)) {
+            candidacy.resign(step, RETRY_DELAY);
+            return false;
+        }
+        long round = step.view().round();
+        return step.isHolder()
+                && !lease.left().isZero()
+                && round != PackageView.NO_ROUND
+                && probes.isStoppedIn(round)
+                && step.isStoppedElsewhere();
+    }
+
+    /** Begins only while the record says that the package is stopped, so that no delayed write of a stop can follow the announcement. */
+    private void announce(PackageStep step, Lease lease) {
+        if (step.view().mayRunHere() || !reports.isEmpty()) {
+            return;
+        }
+        definition = step.local().candidacy().orElseThrow().definition();
+        if (lease.token() != run.token()) {
+            attempt = 0;
+            restarts = definition.restarts().new Count();
+        }
+        run = describe(step, lease.token(), step.local().failureDigest());
+        phase = Phase.ANNOUNCING;
+    }
+
+    private Presence.Run describe(PackageStep step, long token, String failureDigest) {
+        HostGuard guard = step.local().guard(definition);
+        return new Presence.Run(
+                token,
+                definition.freezes(),
+                step.local().hasFence() || guard.byAgent(),
+                guard,
+                step.local().stoppedDigest(),
+                failureDigest);
+    }
+
+    private void start(PackageStep step, Lease lease) {
+        if (step.view()
+                .own()
+                .filter(own ->
+                        own.state() == Presence.State.STARTED && own.run().equals(run))
+                .isEmpty()) {
+            return;
+        }
+        boolean isFormerSilent = step.view()
+                .others()
+                .anyMatch(each -> each.run().token() != 0 && each.state() != Presence.State.STOPPED);
+        phase = Phase.STARTING;
+        startedNanos = step.nanos();
+        lastCheck = Optional.empty();
+        Optional<String> before = attempt == 0 ? previousNode(step, lease) : reports.before();
+        reports.begin(lease.holder().why(), before);
+        reports.add(step, run, PackageState.STARTING, Optional.empty());
+        call = step.call(number -> new PackageDecision.Start(number, run, attempt, before, isFormerSilent));
+        watch(step, lease);
+    }
+
+    /** The previous holder of the lease may only have tried to fence, and then has reported nothing. */
+    private static Optional<String> previousNode(PackageStep step, Lease lease) {
+        return step.view()
+                .report()
+                .map(PackageReport::node)
+                .filter(node -> !node.isEmpty())
+                .or(() -> lease.holder().before());
+    }
+
+    private void watch(PackageStep step, Lease lease) {
+        // The stop supervisor may have acted, with or without success, although the lease has survived.
+        if (step.view()
+                .own()
+                .filter(own -> own.state() != Presence.State.STARTED)
+                .isPresent()) {
+            candidacy.resign(step, SHORT_DELAY);
+            stop(step, Optional.empty());
+            return;
+        }
+        if (!lease.left().isZero()) {
+            overdueNanos = step.nanos()
+                    + lease.left()
+                            .plus(definition.stopAllowance())
+                            .plus(step.stopDelay())
+                            .toNanos();
+        }
+        run = describe(
+                step, run.token(), run.failureDigest()); // the control or the stop supervisor may have been replaced
+        lastCheck.ifPresent(check -> reports.addIfChanged(
+                step,
+                run,
+                candidacy.isEnding()
+                        ? PackageState.HALTING
+                        : check.isOk() ? PackageState.RUNNING : PackageState.DEGRADED,
+                check.problem()));
+        if (!step.view().isInMaintenance()) {
+            callIfDue(step, PackageDecision.Check::new);
+        }
+    }
+
+    private void callIfDue(PackageStep step, LongFunction<PackageDecision.Call> which) {
+        if (call == 0 && step.nanos() - nextCallNanos >= 0) {
+            callRound = step.view().round();
+            call = step.call(which);
+        }
+    }
+
+    private void stop(PackageStep step, Optional<String> why) {
+        phase = Phase.STOPPING;
+        failure = why;
+        reports.addIfChanged(step, run, why.isEmpty() ? PackageState.HALTING : PackageState.FAILING, why);
+        callAfter(step, Duration.ZERO);
+        callIfDue(step, PackageDecision.Stop::new);
+    }
+
+    private void callAfter(PackageStep step, Duration pause) {
+        call = 0;
+        nextCallNanos = step.nanos() + pause.toNanos();
+    }
+
+    void returned(PackageStep step, long number, CallResult result) {
+        if (number != call) {
+            return;
+        }
+        if (phase == Phase.STOPPING) {
+            stopReturned(step, result);
+        } else if (phase == Phase.RUNNING && step.view().isInMaintenance()) {
+            callAfter(step, Duration.ZERO); // the operator may have stopped it since the check began
+        } else if (result.kind() == CallResult.Kind.SUPERSEDED) {
+            stop(step, Optional.empty());
+        } else if (result.kind() == CallResult.Kind.FAILED) {
+            // When the lease ends, the stop supervisor stops the package. That is no failure of the package.
+            stop(step, lease(step).filter(lease -> !lease.left().isZero()).flatMap(any -> result.problem()));
+        } else if (phase == Phase.STARTING) {
+            phase = Phase.RUNNING;
+            callAfter(step, Duration.ZERO);
+        } else {
+            lastCheck = Optional.of(result);
+            callAfter(step, definition.pace());
+        }
+    }
+
+    private void stopReturned(PackageStep step, CallResult result) {
+        callAfter(step, RETRY_DELAY);
+        stopProblem = result.problem();
+        if (!result.isOk()) {
+            run = describe(step, run.token(), run.failureDigest()); // a proof of an earlier supervisor is refuted
+            step.decide(new PackageDecision.Warn(result.message()));
+            reports.addIfChanged(step, run, PackageState.BLOCKED, stopProblem);
+            return;
+        }
+        phase = Phase.IDLE;
+        probes.stopped(callRound);
+        if (definition.watchdog()) {
+            probes.repeat(); // the run may have failed because it could not be armed
+        }
+        reports.add(step, run, failure.isEmpty() ? PackageState.HALTED : PackageState.FAILED, failure);
+        boolean isRestart = failure.isPresent()
+                && restarts.isLeft(Duration.ofNanos(step.nanos() - startedNanos))
+                && attempt++ < PackageDecision.Start.LAST_ATTEMPT;
+        if (!isRestart && lease(step).isPresent()) {
+            candidacy.resign(step, failure.isPresent() ? PackageRules.FAILURE_PAUSE : SHORT_DELAY);
+        }
+    }
+
+    /** Returns the run that is announced or has begun; empty once the package is stopped. */
+    Optional<Presence.Run> current() {
+        return phase == Phase.IDLE ? Optional.empty() : Optional.of(run);
+    }
+
+    /** Returns whether a start has begun, and no stop has succeeded since. */
+    boolean hasStarted() {
+        return phase != Phase.IDLE && phase != Phase.ANNOUNCING;
+    }
+
+    /** Returns whether the run has lasted longer than other nodes wait for it. */
+    boolean isOverdue(PackageStep step) {
+        return hasStarted()
+                && step.nanos() - overdueNanos > 0
+                && step.local().stoppedNanos().orElse(step.nanos()) - overdueNanos > 0;
+    }
+
+    /** Returns why the last stop has failed. */
+    Optional<String> stopProblem() {
+        return stopProblem;
+    }
+}

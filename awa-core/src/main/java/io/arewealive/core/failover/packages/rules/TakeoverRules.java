@@ -1,0 +1,284 @@
+package io.arewealive.core.failover.packages.rules;
+
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.failover.packages.records.HostGuard;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.failover.packages.records.Presence.State;
+import io.arewealive.core.failover.packages.records.PresenceEvents;
+import io.arewealive.core.failover.packages.rules.PackageStep.Proposal;
+import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Decides about the {@link Presence} of other nodes that do not report themselves: clears it if there is evidence, has the node fenced, or
+ * blocks the package with an alert. Not thread-safe.
+ */
+final class TakeoverRules {
+    /** How long a frozen package stays with a lost node, and how long an online node has to show that it can still write. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    /** Waiting times begin again when any of this changes. */
+    private record Situation(long revision, long token, boolean hasLease, boolean isLost) {}
+
+    private record Wait(Situation situation, long sinceNanos) {}
+
+    private final FenceRules fences;
+    private Map<NodeId, Wait> waits = Map.of();
+
+    TakeoverRules(FenceRules fences) {
+        this.fences = fences;
+    }
+
+    /** Notes since when this node has been waiting for each other one. Time without a quorum does not count. */
+    void observe(PackageStep step) {
+        PackageView view = step.view();
+        Set<NodeId> awaited = new TreeSet<>();
+        if (view.status().quorum()) {
+            view.held().ifPresent(held -> awaited.add(held.holder().node()));
+        }
+        if (view.status().quorum() && view.round() != PackageView.NO_ROUND) {
+            awaited.addAll(step.unreported());
+            view.others().filter(Presence::mayRun).forEach(each -> awaited.add(each.node()));
+        }
+        Map<NodeId, Wait> now = new HashMap<>();
+        for (NodeId node : awaited) {
+            Optional<Presence> presence = view.presence(node);
+            var situation = new Situation(
+                    view.revisionOf(node),
+                    presence.map(each -> each.run().token()).orElse(0L),
+                    presence.filter(view::hasLease).isPresent(),
+                    view.isLost(node));
+            Wait former = waits.get(node);
+            now.put(
+                    node,
+                    former != null && former.situation().equals(situation)
+                            ? former
+                            : new Wait(situation, step.nanos()));
+        }
+        waits = now;
+    }
+
+    private boolean hasWaited(PackageStep step, NodeId node, Duration time) {
+        Wait wait = waits.get(node);
+        return wait != null && step.hasElapsed(wait.sinceNanos(), time);
+    }
+
+    Optional<Proposal> propose(PackageStep step) {
+        return first(step, each -> reportedBySupervisor(step, each))
+                .or(() -> releaseUnusedLease(step))
+                .or(() -> fences.proposeResult(step))
+                .or(() -> step.view().round() == PackageView.NO_ROUND
+                                || step.local().isClosing()
+                        ? Optional.empty()
+                        : first(step, each -> each.mayRun() ? resolve(step, each) : forget(step, each))
+                                .or(() -> reportSilence(step)))
+                .or(() -> fences.proposeNotice(step));
+    }
+
+    private static Optional<Proposal> first(PackageStep step, Function<Presence, Optional<Proposal>> rule) {
+        return step.view().others().flatMap(each -> rule.apply(each).stream()).findFirst();
+    }
+
+    private static Optional<Proposal> write(PackageStep step, Presence next) {
+        return Optional.of(new Proposal(step.writes().presence(next)));
+    }
+
+    /** Every node stores what it has received, since the others may not have. A failed stop also counts after the takeover. */
+    private static Optional<Proposal> reportedBySupervisor(PackageStep step, Presence presence) {
+        if (presence.mayRun() && step.local().hasReceived(presence.run().stoppedDigest())) {
+            return write(step, presence.in(State.STOPPED));
+        }
+        boolean isNews = presence.state() != State.STOPPED && presence.state() != State.STOP_FAILED;
+        if (!isNews || !step.local().hasReceived(presence.run().failureDigest())) {
+            return Optional.empty();
+        }
+        String why = "it could not be stopped after its server had ended or lost its lease";
+        return step.view().implied().equals(Optional.of(presence))
+                ? step.writes().blockedReport(why).map(Proposal::new)
+                : write(step, presence.in(State.STOP_FAILED).withProblem(why));
+    }
+
+    /** Revokes the lease of a process that is gone and does not run the package. That of a frozen package would not expire. */
+    private Optional<Proposal> releaseUnusedLease(PackageStep step) {
+        PackageView view = step.view();
+        return view.held()
+                .filter(held -> view.presence(held.holder().node())
+                        .filter(each -> !each.mayRun()
+                                && (view.hasLease(each) || each.host().incarnation() != 0))
+                        .isPresent())
+                .filter(held -> isGone(step, held.holder()))
+                .map(held -> new Proposal(new Change(
+                        step.writes().requireUnchanged(held.holder().node()), new KvWrite.Revoke(held.lease()))));
+    }
+
+    private boolean isGone(PackageStep step, LeaderRecord holder) {
+        boolean isFormerSelf = holder.node().equals(step.self().id())
+                && holder.start() != step.self().incarnation();
+        return (isFormerSelf || step.view().isLost(holder.node())) && hasWaited(step, holder.node(), GRACE);
+    }
+
+    private Optional<Proposal> resolve(PackageStep step, Presence presence) {
+        PackageView view = step.view();
+        NodeId node = presence.node();
+        if (presence.state() == State.UNANSWERED) { // as if the node had not been online
+            return step.isHolder() && !step.isReporting(node)
+                    ? write(step, presence.in(State.PRESUMED))
+                    : Optional.empty();
+        }
+        if (!view.isLost(node) && FenceRules.isDueAfterFailedStop(step, presence)) {
+            return fence(step, presence, GRACE);
+        }
+        if (view.hasLease(presence)) {
+            return presence.run().isFrozen() && view.isLost(node) ? resolveFrozen(step, presence) : Optional.empty();
+        }
+        if (view.isLost(node)) {
+            return takeOver(step, presence, step.stopDelay());
+        }
+        return presence.state() == State.STARTED
+                ? takeOver(
+                        step,
+                        presence,
+                        view.definition().scripted() || step.usesAgent(presence)
+                                ? GRACE.plus(step.stopDelay())
+                                : Duration.ZERO)
+                : block(
+                        step,
+                        presence,
+                        reportTime(step),
+                        "its node is online, but has not reported that it is stopped");
+    }
+
+    /** The lost node keeps its lease, so there is no other holder that could raise the alert. */
+    private Optional<Proposal> resolveFrozen(PackageStep step, Presence presence) {
+        if (canFence(step, presence)) {
+            return fence(step, presence, GRACE);
+        }
+        return presence.problem().isEmpty() && hasWaited(step, presence.node(), GRACE)
+                ? write(step, presence.withProblem(PackageSection.UNKNOWN_ON_LOST_NODE))
+                : Optional.empty();
+    }
+
+    /** Decides about a silent node whose lease has ended. */
+    private Optional<Proposal> takeOver(PackageStep step, Presence presence, Duration delay) {
+        HostGuard guard = presence.run().guard();
+        if (guard.byWatchdog() || (!presence.outlastsNode() && !hasFence(step, presence))) {
+            return step.isHolder() && hasWaited(step, presence.node(), delay.plus(guard.resetTime()))
+                    ? Optional.of(presume(step, presence.in(State.PRESUMED)))
+                    : Optional.empty();
+        }
+        if (canFence(step, presence)) {
+            return fence(step, presence, fenceDelay(step, presence, delay));
+        }
+        if (presence.outlastsNode()) {
+            return block(step, presence, delay, PackageSection.UNKNOWN_ON_LOST_NODE);
+        }
+        // Another machine may have the address now, so this does not replace a fence that is known to exist.
+        boolean isStoppedAtSameAddress = presence.failedFences() == 0
+                && !step.hasRealFence(presence)
+                && step.view()
+                        .namesake(presence)
+                        .filter(row -> row.host().equals(presence.host().address())
+                                && step.view().candidates().contains(row.id()))
+                        .filter(row -> step.hasReported(row.id()))
+                        .flatMap(row -> step.view().presence(row.id()))
+                        .filter(each -> each.state() == State.STOPPED)
+                        .isPresent();
+        return isStoppedAtSameAddress
+                ? write(step, presence.in(State.STOPPED))
+                : block(
+                        step,
+                        presence,
+                        GRACE,
+                        "its node was replaced, and a fence would hit the new node of that name");
+    }
+
+    private static Proposal presume(PackageStep step, Presence next) {
+        List<ClusterEventDraft> events =
+                next.run().guard().byWatchdog() ? List.of(new PresenceEvents(step.view(), next).reset()) : List.of();
+        return new Proposal(new Change(List.of(), events).and(step.writes().presence(next)));
+    }
+
+    /** An agent does not wait for the stop on a lost host, unless its report is likely to spare the host. */
+    private static Duration fenceDelay(PackageStep step, Presence presence, Duration delay) {
+        if (step.usesAgent(presence) && step.view().isLost(presence.node())) {
+            return step.view().hasServerEnded(presence.node()) ? GRACE : Duration.ZERO;
+        }
+        return Collections.max(List.of(delay, step.placement().longestStopDelay(presence.node())));
+    }
+
+    private static boolean hasFence(PackageStep step, Presence presence) {
+        return presence.run().hasFence()
+                || presence.failedFences() > 0
+                || step.local().hasFence()
+                || step.usesAgent(presence);
+    }
+
+    /** Where the package probably still runs, only a real fence counts. */
+    private static boolean canFence(PackageStep step, Presence presence) {
+        return (!presence.outlastsNode() || step.hasRealFence(presence))
+                && step.view().namesake(presence).isEmpty();
+    }
+
+    private Optional<Proposal> fence(PackageStep step, Presence presence, Duration firstDelay) {
+        boolean isRetry = presence.failedFences() > 0 && step.view().isLost(presence.node());
+        return fences.turn(step, presence)
+                .filter(turn ->
+                        hasWaited(step, presence.node(), turn.plus(isRetry ? RunRules.RETRY_DELAY : firstDelay)))
+                .map(any -> fences.proposeFence(step, presence));
+    }
+
+    private Optional<Proposal> block(PackageStep step, Presence presence, Duration delay, String why) {
+        return step.isHolder() && presence.problem().isEmpty() && hasWaited(step, presence.node(), delay)
+                ? write(step, presence.withProblem(why))
+                : Optional.empty();
+    }
+
+    /** Returns how long a node may need to stop the package and to verify that. */
+    private static Duration reportTime(PackageStep step) {
+        PackageDefinition definition = step.view().definition();
+        return definition
+                .status()
+                .plus(definition.stop())
+                .plus(step.stopDelay())
+                .plus(GRACE);
+    }
+
+    private Optional<Proposal> reportSilence(PackageStep step) {
+        return step.unreported().stream()
+                .filter(node -> step.isHolder() && hasWaited(step, node, reportTime(step)))
+                .filter(node ->
+                        step.view().presence(node).filter(Presence::mayRun).isEmpty())
+                .flatMap(node -> step.view().row(node).stream())
+                .findFirst()
+                .flatMap(row -> write(
+                        step,
+                        new Presence(
+                                        new Presence.Host(row.id(), row.name(), row.host(), 0),
+                                        State.UNANSWERED,
+                                        PackageView.NO_ROUND,
+                                        Presence.Run.NONE)
+                                .withProblem("its node is online, but has not reported whether it runs there")));
+    }
+
+    /** Deletes the record of a deleted node, once the package has started elsewhere. */
+    private static Optional<Proposal> forget(PackageStep step, Presence presence) {
+        return step.isHolder()
+                        && step.view().mayRunHere()
+                        && step.view().row(presence.node()).isEmpty()
+                ? Optional.of(new Proposal(new Change(step.writes().delete(presence.node()))))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,53 @@
+package io.arewealive.core.failover.packages.host;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.process.ProgramRunner;
+import io.arewealive.core.settings.ExecSettings;
+import io.arewealive.core.settings.PackageSettings;
+import io.arewealive.exec.ExecMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("R16")
+@EnabledOnOs(OS.LINUX)
+class PackageControlsIT {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start=true\n", "\\uXYZ"})
+    void badControlFileAffectsOnlyItsPackage(String content) throws Exception {
+        Files.writeString(directory.resolve("bad.properties"), content);
+        Files.writeString(directory.resolve("good.properties"), "start=true\nstop=true\nstatus=false\n");
+        try (var threads = new Threads("n1", System::nanoTime);
+                var runner = new ProgramRunner(threads, System::nanoTime)) {
+            var exec =
+                    new NodeExec(threads, new ExecSettings(ExecMode.NONE, List.of()), runner, InstantSource.system());
+            var controls = new PackageControls(
+                    threads,
+                    new PackageSettings(Optional.of(directory), List.of(), Optional.empty(), directory, Duration.ZERO),
+                    exec);
+
+            PackageControls.Found bad = controls.find("bad", PackageDefinition.DEFAULT);
+            assertEquals(Optional.empty(), bad.control());
+            assertTrue(bad.defect().orElseThrow().contains("bad.properties"), bad::toString);
+            assertTrue(
+                    controls.find("good", PackageDefinition.DEFAULT).control().isPresent());
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package io.arewealive.core.failover.packages.host;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.agents.ResourceAction;
+import io.arewealive.core.failover.agents.Resources;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.process.ToolPrograms;
+import io.arewealive.exec.Execution;
+import io.arewealive.testkit.MarkerAgent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@EnabledOnOs(OS.LINUX)
+class ResourceControlIT {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    @TempDir
+    private Path home;
+
+    private final ToolPrograms programs = new ToolPrograms(System::nanoTime, InstantSource.system());
+    private MarkerAgent agent;
+    private PackageToken run;
+    private ResourceControl control;
+
+    @BeforeEach
+    void define() throws IOException {
+        agent = MarkerAgent.in(home);
+        run = PackageToken.of(7, 0, Optional.empty(), UUID.randomUUID().toString(), (number, end) -> home.resolve(end));
+        use(agent.resources("disk", "db password=\"it's $(touch ran) größer\""));
+    }
+
+    @AfterEach
+    void close() {
+        programs.close();
+    }
+
+    @Test
+    void startsInOrderAndStopsInReverse() throws Exception {
+        assertEquals(ControlScript.STOPPED, code(call("status", PackageToken.NONE)));
+        assertTrue(call("start", run).isDone());
+        assertTrue(call("status", run).isDone());
+        assertTrue(call("stop", run).isDone());
+
+        assertEquals(List.of("start disk", "start db", "stop db", "stop disk"), agent.calls());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 0, 2, 0",
+        "0, 7, 2, 4",
+        "7, 1, 4, 4",
+        "0, 190, 2, 2",
+        "190, 1, 2, 4",
+        "7, 5, 127, 4",
+        "6, 0, 2, 4",
+        "5, 1, 4, 4",
+        "7, 8, 4, 4"
+    })
+    void translatesExitCodes(int disk, int db, long probe, long monitor) throws Exception {
+        agent.on("disk", "monitor", "exit " + disk);
+        agent.on("db", "monitor", "exit " + db);
+
+        assertEquals(
+                List.of(probe, monitor), List.of(code(call("status", PackageToken.NONE)), code(call("status", run))));
+    }
+
+    @Test
+    void namesTheResourceAndItsReasonWithoutThePassword() throws Exception {
+        agent.on(
+                "db",
+                "start",
+                "echo \"ocf-exit-reason:refused $OCF_RESKEY_password\" >&2; echo cleaning up >&2; exit 6");
+
+        assertEquals(
+                "failed at resource_2 (" + home.resolve("agent") + "), which returned 6 (not configured): refused ***",
+                control.describe("start", call("start", run)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"echo busy; exit 1", "echo busy; exit 0"})
+    void leavesTheDiskToAResourceThatIsNotStopped(String stop) throws Exception {
+        assertTrue(call("start", run).isDone());
+        agent.on("db", "stop", stop);
+
+        String message = control.describe("stop", call("stop", run));
+
+        assertTrue(message.matches("failed: resource_2 .* is not stopped: busy"), message);
+        assertTrue(agent.runs("disk", "n1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void missingProgramPreventsTheStopOnlyAfterItsStart(boolean wasStarted) throws Exception {
+        agent.on("db", "start", wasStarted ? "" : "exit 5");
+        agent.on("db", "stop", "exit 5");
+        agent.on("db", "monitor", "exit 5");
+
+        call("start", run);
+
+        assertEquals(!wasStarted, call("stop", run).isDone());
+    }
+
+    @Test
+    void failedStopOfWhatDoesNotRunIsNoObstacle() throws Exception {
+        agent.on("db", "stop", "exit 5");
+
+        assertTrue(call("stop", run).isDone());
+        assertEquals(List.of("stop db", "stop disk"), agent.calls());
+    }
+
+    @Test
+    void passesTheEnvironmentOfTheSpecificationAndKeepsValuesAsText() throws Exception {
+        for (String action : List.of("start", "stop", "monitor")) {
+            agent.on(
+                    "db",
+                    action,
+                    "echo \"$1 $OCF_RESOURCE_INSTANCE $OCF_RESKEY_CRM_meta_timeout $OCF_RESKEY_CRM_meta_interval $OCF_RESKEY_password\" >>said");
+        }
+
+        call("status", PackageToken.NONE);
+        call("start", run);
+        call("status", run);
+        call("stop", run);
+
+        assertEquals(
+                Stream.of(
+                                "monitor %s 20000 0",
+                                "start %s 120000 0", "monitor %s 20000 4000", "stop %s 5000 0", "monitor %s 10000 0")
+                        .map(line -> line.formatted("web-agent-2") + " it's $(touch ran) größer")
+                        .toList(),
+                Files.readAllLines(home.resolve("said")));
+    }
+
+    @Test
+    void limitInTheFileReplacesThatOfTheAgent() throws Exception {
+        use(agent.resources("db") + "start_timeout = 300\n");
+        agent.on("db", "start", "echo $OCF_RESKEY_CRM_meta_timeout >said");
+
+        call("status", PackageToken.NONE);
+        call("start", run);
+
+        assertEquals("300000\n", Files.readString(home.resolve("said")));
+    }
+
+    @Test
+    void namesTheResourceThatHangs() throws Exception {
+        agent.on("disk", "start", "sleep 600");
+
+        String message =
+                control.describe("start", control.call(programs.exec(), "start", run, Duration.ofMillis(200), true));
+
+        assertTrue(message.matches("failed at resource_1 .*, which timed out and was killed.*"), message);
+    }
+
+    @Test
+    void inspectionComparesParametersAndAddsUpLimits() throws Exception {
+        use(agent.resources("disk prot=1", " port=many") + "resource_10 = ocf:none:Missing\n");
+
+        Resource.Inspection found = Resources.inspect(control.resources(), programs.exec());
+
+        assertLinesMatch(
+                List.of(
+                        "resource_1 .*no parameter prot; use one of name, password, port",
+                        "resource_2 .*needs the parameter name.*",
+                        "resource_10 .*there is no program .*"),
+                found.errors());
+        assertLinesMatch(List.of("resource_2 .*port is declared as integer.*"), found.warnings());
+        assertEquals(Duration.ofSeconds(80), found.limits().get(ResourceAction.STOP));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            resource_1 = Filesystem                       | Filesystem is no agent
+            resource_1 = ocf:a:b x=1 x=2                  | the parameter x twice
+            resource_1 = ocf:a:b x=two words              | the text after x is no parameter
+            resource_1 = ocf:a:b x="open                  | the text after ocf:a:b is no parameter
+            resource_1 = systemd:a x=1                    | has no parameters
+            resource_1 =                                  | names no agent
+            resource_1 = systemd:a~Resource_1 = systemd:b | resource_1= more than once
+            resource1 = systemd:a~resource_2 = systemd:b  | contains resource1=; number the lines
+            resource_1 = systemd:a~fence = True           | this one fences nothing
+            resource_1 = systemd:a~stop = true            | keep either the resources or the commands
+            """)
+    void refusesInvalidLines(String lines, String cause) {
+        String message = assertThrows(IOException.class, () -> use(lines.replace('~', '\n')))
+                .getMessage();
+
+        assertTrue(message.contains(cause), message);
+    }
+
+    private void use(String text) throws IOException {
+        Files.writeString(home.resolve("web.properties"), text);
+        control = new ResourceControl(
+                ControlScript.find(home, "web", "n1").orElseThrow(), PackageDefinition.DEFAULT, new HashMap<>());
+    }
+
+    private Execution call(String word, PackageToken token) throws InterruptedException {
+        return control.call(programs.exec(), word, token, LIMIT, word.equals("start"));
+    }
+
+    private static long code(Execution execution) {
+        return execution.exitCode().orElseThrow();
+    }
+}
