@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -87,6 +88,9 @@ record CoreRules(String root) {
             "formation",
             "status");
 
+    /** The packages below {@code failover.packages}. Each may use only those before it. */
+    private static final List<String> PACKAGES = List.of("records", "rules", "host");
+
     /** Packages without side effects: no I/O, threads, clock, random source or logging. */
     private static final Set<String> PURE = Set.of(
             "consensus",
@@ -134,15 +138,37 @@ record CoreRules(String root) {
     }
 
     Stream<ArchRule> machinePackagesUseOnlyEarlierOnes() {
-        return IntStream.range(0, MACHINE.size())
+        return useOnlyEarlierOnes("consensus.machine", MACHINE);
+    }
+
+    Stream<ArchRule> partsOfPackagesUseOnlyEarlierOnes() {
+        return useOnlyEarlierOnes("failover.packages", PACKAGES);
+    }
+
+    private Stream<ArchRule> useOnlyEarlierOnes(String parent, List<String> parts) {
+        return IntStream.range(0, parts.size())
                 .mapToObj(last -> noClasses()
                         .that()
-                        .resideInAPackage(root + ".consensus.machine." + MACHINE.get(last))
+                        .resideInAPackage(root + "." + parent + "." + parts.get(last))
                         .should()
-                        .dependOnClassesThat(resideInAPackage(root + ".consensus.machine..")
-                                .and(resideOutsideOfPackages(under(
-                                        MACHINE.stream().limit(last + 1L).map(name -> "consensus.machine." + name)))))
+                        .dependOnClassesThat(resideInAPackage(root + "." + parent + "..")
+                                .and(resideOutsideOfPackages(
+                                        under(parts.stream().limit(last + 1L).map(name -> parent + "." + name)))))
                         .allowEmptyShould(true));
+    }
+
+    /** They are not among {@link #PURE}, because they read the formats in {@code records} and {@code failover.leadership}. */
+    ArchRule rulesOfPackagesHaveNoSideEffects() {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(under(Stream.of("failover.packages.records", "failover.packages.rules")))
+                .should()
+                .dependOnClassesThat(describe(
+                                "do I/O, threads or logging",
+                                (JavaClass type) -> hasSideEffects(type) && !type.isEquivalentTo(InetAddress.class))
+                        .or(JavaClass.Predicates.resideInAnyPackage(under(
+                                Stream.of("process", "runtime", "failover.agents", "base.thread", "base.files")))))
+                .allowEmptyShould(true);
     }
 
     ArchRule sharedStateOfMachineIsPrivate() {
@@ -225,8 +251,13 @@ record CoreRules(String root) {
 
     Stream<ArchRule> all() {
         return Stream.concat(
-                Stream.concat(layersUseOnlyListedPackages(), machinePackagesUseOnlyEarlierOnes()),
                 Stream.of(
+                                layersUseOnlyListedPackages(),
+                                machinePackagesUseOnlyEarlierOnes(),
+                                partsOfPackagesUseOnlyEarlierOnes())
+                        .flatMap(rules -> rules),
+                Stream.of(
+                        rulesOfPackagesHaveNoSideEffects(),
                         sharedStateOfMachineIsPrivate(),
                         everyPackageHasLayer(),
                         packagesHaveNoCycles(),

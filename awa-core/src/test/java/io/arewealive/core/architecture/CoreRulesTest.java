@@ -51,6 +51,20 @@ class CoreRulesTest {
     }
 
     @Test
+    void detectsUseOfLaterPartOfPackages() {
+        assertEquals(
+                List.of("failover.packages"),
+                rules.partsOfPackagesUseOnlyEarlierOnes()
+                        .flatMap(rule -> offenders(rule).stream())
+                        .toList());
+    }
+
+    @Test
+    void detectsSideEffectsInRulesOfPackages() {
+        assertEquals(Set.of("failover.packages"), offenders(rules.rulesOfPackagesHaveNoSideEffects()));
+    }
+
+    @Test
     void detectsOpenFieldInSharedState() {
         assertEquals(Set.of("consensus.machine"), offenders(rules.sharedStateOfMachineIsPrivate()));
     }
