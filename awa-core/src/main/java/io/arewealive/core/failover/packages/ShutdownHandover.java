@@ -5,11 +5,8 @@ import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.rules.CandidacyRules;
 import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.failover.packages.rules.PackagesSnapshot;
-import io.arewealive.failover.PackageStatus;
-import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -88,7 +85,7 @@ final class ShutdownHandover {
     }
 
     private void awaitElsewhere(String name, long sinceNanos, Duration limit) throws InterruptedException {
-        while (isToBegin(name)) {
+        while (snapshots.get().isHandoverPending(name)) {
             if (nanos.getAsLong() - sinceNanos > limit.toNanos()) {
                 LOG.warn(
                         "node={} package {} does not run on another node after {} s, and this node no longer waits; see the status of"
@@ -101,16 +98,5 @@ final class ShutdownHandover {
             }
             Thread.sleep(POLL_MILLIS);
         }
-    }
-
-    /** Returns whether another node is expected to run the package, but does not yet. */
-    private boolean isToBegin(String name) {
-        PackagesSnapshot now = snapshots.get();
-        boolean runs = Optional.ofNullable(now.packages().get(name))
-                .filter(each -> each.node().filter(node::equals).isEmpty())
-                .map(PackageStatus::state)
-                .filter(PackageState::isRunning)
-                .isPresent();
-        return !runs && now.status().quorum() && now.desired(name).desired().run() && now.hasSuccessor(name);
     }
 }

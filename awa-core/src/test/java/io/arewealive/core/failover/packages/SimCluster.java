@@ -77,6 +77,7 @@ final class SimCluster {
     final List<String> trace = new ArrayList<>();
     final SimChecks checks = new SimChecks(this);
     long now;
+    boolean isInMaintenance;
 
     private final RecordCache records = new RecordCache();
     private final Map<Long, Long> leaseEnds = new TreeMap<>();

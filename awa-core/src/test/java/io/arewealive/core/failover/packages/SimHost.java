@@ -59,6 +59,7 @@ final class SimHost {
     Optional<SimServer> server = Optional.empty();
     boolean programRuns;
     boolean isRetired;
+    boolean isInMaintenance;
     OptionalLong stoppedNanos = OptionalLong.empty();
 
     /** Whether the node sends heartbeats but takes no part in the log, as with a failed disk. */
@@ -153,6 +154,20 @@ final class SimHost {
     }
 
     NodeStatus row(boolean isOnline) {
+        return isInMaintenance || cluster.isInMaintenance
+                ? NodeStatus.COLUMNS.with(
+                        plainRow(isOnline),
+                        Map.of(
+                                "maintenance.wholeCluster",
+                                !isInMaintenance,
+                                "maintenance.since",
+                                Instant.EPOCH,
+                                "maintenance.until",
+                                cluster.wall().plusSeconds(600)))
+                : plainRow(isOnline);
+    }
+
+    private NodeStatus plainRow(boolean isOnline) {
         return rows.computeIfAbsent(
                 name + isOnline,
                 unused -> NodeStatus.COLUMNS.with(

@@ -68,6 +68,9 @@ class SimServer implements LocalNode {
     private long endingToken;
     private Optional<Presence.Run> run = Optional.empty();
     private boolean isStopping;
+    private boolean isClosing;
+    private boolean handsOver;
+    private OptionalLong doneNanos = OptionalLong.empty();
     private Optional<SimHost.ScriptCall> call = Optional.empty();
     private Optional<SimHost.ScriptCall> fence = Optional.empty();
 
@@ -104,6 +107,10 @@ class SimServer implements LocalNode {
             supervisor = new SimSupervisor(host, this);
         }
         elect(packages.status(), packages.records());
+        if (doneNanos.isPresent()) {
+            awaitHandover(packages);
+            return;
+        }
         machine.decide(
                         new PackageRules(packages, new PackageRelations(packages.definitions()), any -> true),
                         this,
@@ -121,6 +128,25 @@ class SimServer implements LocalNode {
         if (machine.isSettled() && endingToken != 0) {
             leaderships.stopped(LEADERSHIP, endingToken, cluster.now);
             endingToken = 0;
+        }
+        if (isClosing && machine.isSettled() && candidacy.isEmpty()) {
+            doneNanos = OptionalLong.of(cluster.now);
+        }
+    }
+
+    /** Begins a clean stop, as {@link PackageController#close} does. */
+    void close() {
+        host.log("server is closing");
+        isClosing = true;
+        handsOver = run.isPresent();
+    }
+
+    private void awaitHandover(PackagesSnapshot packages) {
+        if (!handsOver
+                || !packages.isHandoverPending(NAME)
+                || cluster.now - doneNanos.orElseThrow()
+                        > definition.start().plusSeconds(5).toNanos()) {
+            host.killServer();
         }
     }
 
@@ -344,6 +370,6 @@ class SimServer implements LocalNode {
 
     @Override
     public boolean isClosing() {
-        return false;
+        return isClosing;
     }
 }

@@ -10,6 +10,7 @@ import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.PackageStatus;
+import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -131,8 +132,28 @@ public record PackagesSnapshot(
     }
 
     /** Returns whether another node could run the package now. */
-    public boolean hasSuccessor(String name) {
+    boolean hasSuccessor(String name) {
         return candidates(name).stream()
                 .anyMatch(each -> !each.equals(self()) && isNode(each, PackagesSnapshot::isAvailable));
+    }
+
+    /** Returns whether this node, which is closing and has stopped the package, should wait until another one runs it. */
+    public boolean isHandoverPending(String name) {
+        boolean runs = Optional.ofNullable(packages.get(name))
+                .filter(each -> each.node().filter(self()::equals).isEmpty())
+                .map(PackageStatus::state)
+                .filter(PackageState::isRunning)
+                .isPresent();
+        return !runs && status.quorum() && desired(name).desired().run() && hasSuccessor(name) && !isOwnProbeAwaited();
+    }
+
+    /** A closing node no longer probes. If a command begins a new round meanwhile, the other nodes start nothing until it has left. */
+    private boolean isOwnProbeAwaited() {
+        return definitions.keySet().stream()
+                .map(this::view)
+                .anyMatch(view -> view.definition().scripted()
+                        && view.round() != PackageView.NO_ROUND
+                        && !view.mayRunHere()
+                        && !hasReported(view, status.viewerId()));
     }
 }

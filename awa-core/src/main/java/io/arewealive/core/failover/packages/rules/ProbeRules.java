@@ -188,8 +188,14 @@ final class ProbeRules {
         }
     }
 
+    /** Records the stop of a run. It has verified the state after any maintenance that ended during the run. */
+    void runEnded(long inRound) {
+        wasNodeInMaintenance = false;
+        stopped(inRound);
+    }
+
     /** Records that a check which began in this round has found the package stopped. */
-    void stopped(long inRound) {
+    private void stopped(long inRound) {
         finding = Finding.STOPPED;
         inability = Optional.empty();
         round = inRound;

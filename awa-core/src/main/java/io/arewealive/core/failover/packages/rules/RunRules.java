@@ -229,7 +229,7 @@ final class RunRules {
             return;
         }
         phase = Phase.IDLE;
-        probes.stopped(callRound);
+        probes.runEnded(callRound);
         if (definition.watchdog()) {
             probes.repeat(); // the run may have failed because it could not be armed
         }

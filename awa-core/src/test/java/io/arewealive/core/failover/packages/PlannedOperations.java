@@ -1,0 +1,100 @@
+package io.arewealive.core.failover.packages;
+
+import io.arewealive.failover.PackageChange;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/**
+ * Subjects a {@link SimCluster} to what an operator does on purpose, always with a quorum. That must cause no fence, no alert, no stop by
+ * force, and no pause beyond a stop and a start. An upgrade is a rolling restart here, because all servers run the same code.
+ */
+final class PlannedOperations {
+    /** From the end of a stop to the beginning of the next start: an election and its writes, some of which are lost. */
+    private static final long MAX_PAUSE = 10 * SimCluster.SECOND;
+
+    final SimCluster cluster;
+    private final SplittableRandom random;
+    private long lastRunning;
+
+    PlannedOperations(long seed) {
+        List<SimCluster.Fence> fences = List.of(SimCluster.Fence.values());
+        cluster = new SimCluster(seed, fences.get(Math.floorMod(seed, fences.size())));
+        random = cluster.random.split();
+        cluster.define(Map.of("start_timeout", "20"));
+        cluster.run(20);
+        lastRunning = cluster.now;
+    }
+
+    void run() {
+        for (int step = 0; step < 10; step++) {
+            SimHost host = random.nextBoolean() ? holder() : anyHost();
+            switch (random.nextInt(7)) {
+                case 0 -> cluster.change(PackageChange.move(SimCluster.NAME, anyHost().name));
+                case 1 -> cluster.change(PackageChange.unbind(SimCluster.NAME));
+                case 2 -> restart(host, 0);
+                case 3 -> restart(host, 30);
+                case 4 -> upgrade();
+                case 5 -> {
+                    commandAfter(random.nextInt(10));
+                    restart(host, 0);
+                }
+                default -> {
+                    host.isInMaintenance = true;
+                    pass(random.nextInt(20));
+                    restart(host, 30);
+                    host.isInMaintenance = false;
+                }
+            }
+            pass(20);
+        }
+    }
+
+    SimHost holder() {
+        return cluster.running().stream().findFirst().orElseGet(this::anyHost);
+    }
+
+    private SimHost anyHost() {
+        return cluster.hosts.get(random.nextInt(cluster.hosts.size()));
+    }
+
+    /** Any command begins a new round of probes. */
+    void commandAfter(int ticks) {
+        cluster.after(ticks * SimCluster.TICK, () -> cluster.change(PackageChange.run(SimCluster.NAME)));
+    }
+
+    void upgrade() {
+        cluster.isInMaintenance = true;
+        cluster.hosts.forEach(host -> restart(host, 0));
+        cluster.isInMaintenance = false;
+    }
+
+    /** @param offSeconds how long the host is off; 0 to restart only its server */
+    void restart(SimHost host, int offSeconds) {
+        close(host);
+        if (offSeconds > 0) {
+            host.powerOff();
+            pass(offSeconds);
+        }
+        host.startServer();
+        pass(10);
+    }
+
+    void close(SimHost host) {
+        host.server.orElseThrow().close();
+        for (int second = 0; second < 60 && host.server.isPresent(); second++) {
+            pass(1);
+        }
+        cluster.checks.require(host.server.isEmpty() && !host.programRuns, "forced stop on " + host);
+    }
+
+    void pass(int seconds) {
+        for (long end = cluster.now + seconds * SimCluster.SECOND; cluster.now < end; ) {
+            cluster.tick();
+            lastRunning = cluster.running().isEmpty() ? lastRunning : cluster.now;
+            cluster.checks.require(cluster.now - lastRunning <= MAX_PAUSE, "long pause");
+            cluster.checks.require(cluster.checks.fences.isEmpty(), "fence");
+            cluster.checks.require(cluster.alerts.isEmpty(), "alert");
+        }
+    }
+}
