@@ -176,6 +176,44 @@ class HostGuardTest {
         assertTrue(refused.getMessage().startsWith("watchdog=yes with " + variable), refused::getMessage);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 18", "true, 50"})
+    void holderThatReturnsSoonAfterTheQuorumIsNotFenced(boolean isInMaintenance, int seconds) {
+        restartSwitch(isInMaintenance, seconds);
+        cluster.run(80);
+
+        assertEquals(List.of(), cluster.checks.fences);
+        assertEquals(PackageState.RUNNING, cluster.shown().state());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 30", "true, 80"})
+    void holderThatDoesNotReturnWithTheQuorumIsFenced(boolean isInMaintenance, int seconds) {
+        restartSwitch(isInMaintenance, 1_000);
+        cluster.run(seconds);
+
+        assertEquals(1, cluster.checks.fences.size());
+        assertMoved();
+    }
+
+    @Test
+    void fenceIsGivenUpWhenItsNodeIsOnlineEvenBeforeItReports() {
+        begin(SimCluster.Fence.AGENT, 3);
+        cluster.hosts.forEach(host -> host.behaviors.put(SimHost.Word.FENCE, SimHost.Behavior.HANG));
+        holder.isMute = true;
+        holder.cut(6);
+        cluster.run(10);
+
+        assertTrue(cluster.alerts.toString().contains("has given that up"), cluster.alerts::toString);
+    }
+
+    private void restartSwitch(boolean isInMaintenance, int secondsOfHolder) {
+        begin(SimCluster.Fence.AGENT, 3);
+        cluster.isInMaintenance = isInMaintenance;
+        cluster.hosts.forEach(host -> host.cut(10));
+        holder.cut(secondsOfHolder);
+    }
+
     private void failStop() {
         holder.behaviors.put(SimHost.Word.STOP, SimHost.Behavior.FAIL);
         cluster.change(PackageChange.move(SimCluster.NAME, "n2"));

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  */
 final class FenceRules {
     /** @param others the revisions of the presences that other packages had on the node, if the fence ends those, too */
-    private record Target(Presence presence, long revision, boolean byAgent, Map<String, Long> others) {}
+    private record Target(
+            Presence presence, long revision, boolean wasLost, boolean byAgent, Map<String, Long> others) {}
 
     private Optional<Target> target = Optional.empty();
     private long call;
@@ -103,7 +104,12 @@ final class FenceRules {
         Map<String, Long> others = step.otherPackages()
                 .filter(other -> byAgent && !other.definition().fences())
                 .collect(Collectors.toMap(PackageView::name, other -> other.revisionOf(presence.node())));
-        var next = new Target(presence, step.view().revisionOf(presence.node()), byAgent, others);
+        var next = new Target(
+                presence,
+                step.view().revisionOf(presence.node()),
+                step.view().isLost(presence.node()),
+                byAgent,
+                others);
         return new Proposal(
                 new Change(step.writes().requireUnchanged(presence.node())), () -> target = Optional.of(next));
     }
@@ -114,11 +120,7 @@ final class FenceRules {
         }
         PackageView view = step.view();
         Presence presence = target.get().presence();
-        boolean isBack = view.hasLease(presence)
-                && !view.isLost(presence.node())
-                && !isDueAfterFailedStop(step, presence)
-                && result.filter(CallResult::isOk).isEmpty();
-        if (isBack
+        if (isUnneeded(step, target.get())
                 || view.namesake(presence).isPresent()
                 || view.revisionOf(presence.node()) != target.get().revision()
                 || !view.presence(presence.node()).equals(Optional.of(presence))) {
@@ -149,6 +151,21 @@ final class FenceRules {
                     limit(step, presence),
                     target.orElseThrow().byAgent()));
         }
+    }
+
+    /** Decides again before the call, and while it lasts. A success counts in any case. */
+    private boolean isUnneeded(PackageStep step, Target fence) {
+        PackageView view = step.view();
+        Presence presence = fence.presence();
+        if (result.filter(CallResult::isOk).isPresent()) {
+            return false;
+        }
+        if (call == 0 && (!view.status().quorum() || !view.desired().run() || view.isInMaintenance())) {
+            return true;
+        }
+        return !view.isLost(presence.node())
+                && (fence.wasLost() || view.hasLease(presence))
+                && !isDueAfterFailedStop(step, presence);
     }
 
     void returned(long number, CallResult returned) {

@@ -36,6 +36,7 @@ final class TakeoverRules {
     private record Wait(Situation situation, long sinceNanos) {}
 
     private final FenceRules fences;
+    private final RejoinGrace rejoin = new RejoinGrace();
     private Map<NodeId, Wait> waits = Map.of();
 
     TakeoverRules(FenceRules fences) {
@@ -44,6 +45,7 @@ final class TakeoverRules {
 
     /** Notes since when this node has been waiting for each other one. Time without a quorum does not count. */
     void observe(PackageStep step) {
+        rejoin.observe(step);
         PackageView view = step.view();
         Set<NodeId> awaited = new TreeSet<>();
         if (view.status().quorum()) {
@@ -235,6 +237,7 @@ final class TakeoverRules {
     private Optional<Proposal> fence(PackageStep step, Presence presence, Duration firstDelay) {
         boolean isRetry = presence.failedFences() > 0 && step.view().isLost(presence.node());
         return fences.turn(step, presence)
+                .filter(turn -> !rejoin.protects(step, presence.node(), turn))
                 .filter(turn ->
                         hasWaited(step, presence.node(), turn.plus(isRetry ? RunRules.RETRY_DELAY : firstDelay)))
                 .map(any -> fences.proposeFence(step, presence));
