@@ -38,7 +38,7 @@ final class ResourcesCheck {
         for (var each : files.entrySet()) {
             if (!each.getValue().resources().isEmpty()) {
                 needsRights = true;
-                found.addAll(inspect("package " + each.getKey(), each.getValue().resources()));
+                found.addAll(inspect("package " + each.getKey(), each.getValue()));
             }
         }
         if (files.values().stream().anyMatch(ResourcesCheck::usesWatchdog)) {
@@ -73,9 +73,9 @@ final class ResourcesCheck {
                         "load its driver, or run: modprobe softdog");
     }
 
-    private static List<Finding> inspect(String name, List<Resource> resources) throws InterruptedException {
+    private static List<Finding> inspect(String name, ControlFile file) throws InterruptedException {
         try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
-            Resource.Inspection inspection = Resources.inspect(resources, programs.exec());
+            Resource.Inspection inspection = Resources.inspect(file.resources(), file.properties(), programs.exec());
             List<Finding> found = new ArrayList<>();
             inspection.errors().forEach(each -> found.add(Finding.fail(SUBJECT, name + ", " + each, "")));
             inspection.warnings().forEach(each -> found.add(Finding.warn(SUBJECT, name + ", " + each, "")));

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.agents;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -44,6 +45,13 @@ record AgentLine(String agent, Map<String, String> parameters) {
             }
         }
         return new AgentLine(parts[0], Collections.unmodifiableMap(parameters));
+    }
+
+    /** Returns a copy without these parameters. */
+    AgentLine without(List<String> names) {
+        Map<String, String> rest = new TreeMap<>(parameters);
+        names.forEach(rest::remove);
+        return new AgentLine(agent, Collections.unmodifiableMap(rest));
     }
 
     /** Removes the passwords from output of the agent, which becomes part of the status. */

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  *
  * @param instance distinguishes it from others with this agent, which names files and containers after it
  */
-record OcfResource(String label, AgentLine line, Path program, String instance) implements Resource {
+record OcfResource(String label, AgentLine line, Path program, String instance, Map<ResourceAction, Duration> limits)
+        implements Resource {
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_METADATA_BYTES = 512 * 1024;
 
@@ -39,7 +40,7 @@ record OcfResource(String label, AgentLine line, Path program, String instance) 
     public String command(Resource.Call call, String wrapper) {
         Map<String, String> variables = environment();
         variables.put("OCF_RESOURCE_INSTANCE", instance);
-        variables.put("OCF_RESKEY_CRM_meta_timeout", Long.toString(call.limit().toMillis()));
+        variables.put(LIMIT_VARIABLE, Long.toString(call.limit().toMillis()));
         variables.put(
                 "OCF_RESKEY_CRM_meta_interval", Long.toString(call.interval().toMillis()));
         variables.put("OCF_RESKEY_CRM_meta_on_node", call.node());

@@ -12,6 +12,9 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
     /** Begins the line of output with which an agent explains a failure. */
     String REASON_PREFIX = "ocf-exit-reason:";
 
+    /** The environment variable that tells an agent its time limit, in milliseconds. */
+    String LIMIT_VARIABLE = "OCF_RESKEY_CRM_meta_timeout";
+
     /**
      * One call of a resource.
      *
@@ -29,6 +32,9 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
 
     /** Returns the name in messages, such as {@code resource_2 (ocf:heartbeat:pgsql)}. */
     String label();
+
+    /** Returns the time limits in the line of this resource, which replace the advice of its agent. */
+    Map<ResourceAction, Duration> limits();
 
     /**
      * Returns a line for a shell of its own, which ends with one of the {@link OcfCodes}. It may contain passwords, so it must not become

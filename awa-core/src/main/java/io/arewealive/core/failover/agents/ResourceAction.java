@@ -19,6 +19,11 @@ public enum ResourceAction {
         return variable;
     }
 
+    /** Returns the parameter that limits this action for one resource. Agents have their own parameters named like the variables. */
+    public String parameter() {
+        return "op_" + word() + "_timeout";
+    }
+
     /** Returns the argument for an agent. */
     public String word() {
         return Words.of(this);

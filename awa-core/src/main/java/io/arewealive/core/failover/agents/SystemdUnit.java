@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A systemd unit, presented as an OCF agent. */
-record SystemdUnit(String label, String unit) implements Resource {
+record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limits) implements Resource {
     /** A little more than the 90 seconds after which systemd gives up by default. */
     private static final Duration JOB_LIMIT = Duration.ofSeconds(100);
 

@@ -69,7 +69,7 @@ public final class ScriptVariables {
     /** Validates the resources, and replaces them with the time limits that their agents advise. */
     private void inspect(List<Resource> resources) {
         try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
-            Resource.Inspection found = Resources.inspect(resources, programs.exec());
+            Resource.Inspection found = Resources.inspect(resources, settings, programs.exec());
             if (!found.errors().isEmpty()) {
                 throw new CommandFailed(
                         Exit.FAILED, script + ", " + found.errors().get(0));

@@ -32,6 +32,14 @@ record ResourceControl(
     private static final long FAILED = 4;
     private static final long NO_PROGRAM = 127;
 
+    private static final Duration STOP_RESERVE = Duration.ofSeconds(5);
+
+    /** With less time, the agent {@code Filesystem} does not even try to unmount. */
+    private static final Duration SHORTEST_STOP = Duration.ofSeconds(2);
+
+    /** Sets {@code now} to the milliseconds since the host was started. */
+    private static final String CLOCK = "read -r up _ </proc/uptime; now=${up%.*}${up#*.}0; ";
+
     /** Precedes the output of the stop of a resource. */
     private static final String STOPPING = "stopping ";
 
@@ -72,15 +80,16 @@ record ResourceControl(
         return status.err();
     }
 
-    /** A limit in the file replaces the advice of the agents. */
+    /** A limit in the file replaces the advice of the agents, and that of a resource comes first. */
     private Duration limit(Resource resource, ResourceAction action, Duration left) {
         boolean isChosen = !script.lines()
                 .orElseThrow()
                 .properties()
                 .getOrDefault(action.variable(), "")
                 .isEmpty();
-        Duration own =
+        Duration usual =
                 isChosen ? left : advised.getOrDefault(resource, Map.of()).getOrDefault(action, left);
+        Duration own = resource.limits().getOrDefault(action, usual);
         return Duration.ofMillis(Math.max(1, Math.min(own.toMillis(), left.toMillis())));
     }
 
@@ -90,43 +99,51 @@ record ResourceControl(
      */
     @Override
     public String stopLine(PackageToken run) {
-        var line = new StringBuilder(script.exports(run));
+        var line = new StringBuilder(script.exports(run) + CLOCK + "end=$((now + "
+                + definition.stop().toMillis() + ")); ");
         for (int index = resources().size() - 1; index >= 0; index--) {
             Resource resource = resources().get(index);
             line.append("""
                     code=1; [ -n "$AWA_LOOK" ] || { printf '\\n%%s\\n' %s; (%s) 2>&1; code=$?; }; \
                     (%s) >/dev/null 2>&1; \
                     case $code:$? in *:7) ;; 0:0|0:8|0:19[01]) exit 1 ;; 0:*) ;; *:[2-6]|*:12[67]) [ -e %s ] || exit 1 ;; *) exit 1 ;; esac;\s""".formatted(
-                            ShellText.quoted(STOPPING + resource.label()),
-                            limited(resource, ResourceAction.STOP),
-                            limited(resource, ResourceAction.MONITOR),
-                            ShellText.quoted(run.unstarted(index).toString())));
+                    ShellText.quoted(STOPPING + resource.label()),
+                    stopTime(index)
+                            + limited(resource, ResourceAction.STOP, "env " + Resource.LIMIT_VARIABLE + "=$told "),
+                    limited(resource, ResourceAction.MONITOR, ""),
+                    ShellText.quoted(run.unstarted(index).toString())));
         }
         return line + "exit 0";
     }
 
-    private String limited(Resource resource, ResourceAction action) {
+    private String limited(Resource resource, ResourceAction action, String wrapper) {
         Duration limit = limit(resource, action, definition.stop());
         return resource.command(
-                new Resource.Call(
-                        action,
-                        action == ResourceAction.STOP ? stopShare(resource, limit) : limit,
-                        Duration.ZERO,
-                        script.node()),
-                "timeout -s KILL " + Math.max(1, limit.toSeconds()) + " ");
+                new Resource.Call(action, limit, Duration.ZERO, script.node()),
+                wrapper + "timeout -s KILL " + Math.max(1, limit.toSeconds()) + " ");
     }
 
-    /** Agents become forceful shortly before the limit that they receive, so each must leave time for the others. */
-    private Duration stopShare(Resource resource, Duration limit) {
-        long total = resources().stream().mapToLong(this::stopWeight).sum();
-        return Duration.ofSeconds(
-                Math.max(1, Math.min(limit.toSeconds(), definition.stop().toSeconds() * stopWeight(resource) / total)));
-    }
-
-    private long stopWeight(Resource resource) {
-        return advised.getOrDefault(resource, Map.of())
-                .getOrDefault(ResourceAction.STOP, Duration.ofMinutes(1))
-                .toSeconds();
+    /**
+     * Returns the commands that set {@code told} to the milliseconds for the stop of a resource. Agents become forceful shortly before their
+     * end. So each is told the time that is left, less a reserve for those that stop after it, but at least an equal share.
+     */
+    private String stopTime(int index) {
+        long reserve = resources().stream()
+                .limit(index)
+                .mapToLong(each -> each.limits()
+                        .getOrDefault(ResourceAction.STOP, STOP_RESERVE)
+                        .toMillis())
+                .sum();
+        return CLOCK
+                + """
+        told=$((end - now - %s)); \
+        for least in $(((end - now) / %s)) %s; do told=$((told < least ? least : told)); done; \
+        told=$((told > %4$s ? %4$s : told));\s""".formatted(
+                                reserve,
+                                index + 1,
+                                SHORTEST_STOP.toMillis(),
+                                limit(resources().get(index), ResourceAction.STOP, definition.stop())
+                                        .toMillis());
     }
 
     @Override

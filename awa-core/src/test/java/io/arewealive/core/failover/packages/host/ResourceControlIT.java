@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.ResourceAction;
 import io.arewealive.core.failover.agents.Resources;
-import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.exec.Execution;
 import io.arewealive.testkit.MarkerAgent;
@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -144,11 +146,14 @@ class ResourceControlIT {
         call("status", run);
         call("stop", run);
 
-        assertEquals(
+        assertLinesMatch(
                 Stream.of(
                                 "monitor %s 20000 0",
-                                "start %s 120000 0", "monitor %s 20000 4000", "stop %s 5000 0", "monitor %s 10000 0")
-                        .map(line -> line.formatted("web-agent-2") + " it's $(touch ran) größer")
+                                "start %s 120000 0",
+                                "monitor %s 20000 4000",
+                                "stop %s [2-5]... 0",
+                                "monitor %s 10000 0")
+                        .map(line -> line.formatted("web-agent-2") + Pattern.quote(" it's $(touch ran) größer"))
                         .toList(),
                 Files.readAllLines(home.resolve("said")));
     }
@@ -162,6 +167,44 @@ class ResourceControlIT {
         call("start", run);
 
         assertEquals("300000\n", Files.readString(home.resolve("said")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"disk, 295", "disk op_stop_timeout=100, 200"})
+    void agentIsToldTheTimeThatIsLeftLessAReserve(String disk, long seconds) throws Exception {
+        use(agent.resources(disk, "db", "app", "proxy") + "stop_timeout = 300\n");
+        agent.on("db", "stop", "echo $OCF_RESKEY_CRM_meta_timeout >said");
+
+        assertTrue(call("stop", run).isDone());
+
+        long told = Long.parseLong(Files.readString(home.resolve("said")).strip());
+        assertTrue(told > (seconds - 60) * 1_000 && told <= seconds * 1_000, told + " ms");
+    }
+
+    @Test
+    void limitOfAResourceComesFirstAndIsNoParameter() throws Exception {
+        use(agent.resources("db op_start_timeout=70 op_stop_timeout=80") + "start_timeout = 300\nstop_timeout = 300\n");
+        for (String action : List.of("start", "stop")) {
+            agent.on("db", action, "echo $OCF_RESKEY_CRM_meta_timeout $OCF_RESKEY_op_stop_timeout >>said");
+            call(action, run);
+        }
+
+        assertEquals(List.of("70000", "80000"), Files.readAllLines(home.resolve("said")));
+    }
+
+    @Test
+    void inspectionWarnsOfTimesThatAreTooShort() throws Exception {
+        use(agent.resources("disk op_start_timeout=3", "db op_stop_timeout=20"));
+
+        Resource.Inspection found =
+                Resources.inspect(control.resources(), Map.of("stop_timeout", "5", "timeout", "4"), programs.exec());
+
+        assertLinesMatch(
+                List.of(
+                        "resource_1 .*op_start_timeout=3 is too short; set it to at least 12, .*",
+                        "stop_timeout=5 is too short, .* at least 24, .*"),
+                found.warnings());
+        assertEquals(Duration.ofSeconds(60), found.limits().get(ResourceAction.STOP));
     }
 
     @Test
@@ -178,7 +221,7 @@ class ResourceControlIT {
     void inspectionComparesParametersAndAddsUpLimits() throws Exception {
         use(agent.resources("disk prot=1", " port=many") + "resource_10 = ocf:none:Missing\n");
 
-        Resource.Inspection found = Resources.inspect(control.resources(), programs.exec());
+        Resource.Inspection found = Resources.inspect(control.resources(), Map.of(), programs.exec());
 
         assertLinesMatch(
                 List.of(
@@ -196,6 +239,7 @@ class ResourceControlIT {
             resource_1 = ocf:a:b x=1 x=2                  | the parameter x twice
             resource_1 = ocf:a:b x=two words              | the text after x is no parameter
             resource_1 = ocf:a:b x="open                  | the text after ocf:a:b is no parameter
+            resource_1 = systemd:a op_stop_timeout=0      | must be a number of seconds
             resource_1 = systemd:a x=1                    | has no parameters
             resource_1 =                                  | names no agent
             resource_1 = systemd:a~Resource_1 = systemd:b | resource_1= more than once
@@ -211,9 +255,12 @@ class ResourceControlIT {
     }
 
     private void use(String text) throws IOException {
-        Files.writeString(home.resolve("web.properties"), text);
+        Map<String, String> properties = ControlFile.read(Files.writeString(home.resolve("web.properties"), text))
+                .properties();
         control = new ResourceControl(
-                ControlScript.find(home, "web", "n1").orElseThrow(), PackageDefinition.DEFAULT, new HashMap<>());
+                ControlScript.find(home, "web", "n1").orElseThrow(),
+                new PackageVariables(name -> Optional.ofNullable(properties.get(name))).definition(),
+                new HashMap<>());
     }
 
     private Execution call(String word, PackageToken token) throws InterruptedException {
