@@ -17,6 +17,7 @@ END
 [Service]
 ExecStartPre=mountpoint /srv/site
 ExecStart=sleep infinity
+ExecStop=sleep 1
 ExecStop=sh -c 'mountpoint /srv/site && touch /run/stopped-in-order'
 END
 done
@@ -32,6 +33,13 @@ expect db-1 'awa doctor || true' 'shares the mounts of the host'
 expect db-1 'echo "resource_1 = systemd:sight" >typo.properties; ! awa package init typo.properties' 'systemd cannot load it'
 on db-1 'awa package init /etc/awa/packages/site.properties'
 await 'db-1 has the resources' serves db-1
+
+step 'an upgrade of systemd is no failure of a unit'
+on db-1 'touch /run/upgrading; while [ -e /run/upgrading ]; do systemctl daemon-reexec; sleep 0.5; done' &
+for host in db-2 db-1; do on db-3 "awa package move site $host --once"; done
+on db-1 'rm /run/upgrading /run/stopped-in-order'
+wait $!
+on db-1 '! awa events | grep -E "site (has failed|is blocked)"'
 
 step 'resources stop in order after the end of the server, and move when their unit fails'
 on db-1 'awa package ban site db-3; systemctl kill --kill-whom=main -s KILL awa'

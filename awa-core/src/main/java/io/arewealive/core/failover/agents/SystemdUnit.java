@@ -17,27 +17,10 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
 
     private static final Duration QUERY_LIMIT = Duration.ofSeconds(20);
 
-    /** A unit that systemd is restarting has failed: it could otherwise do so for ever, and would not move. */
-    private static final String MONITOR = """
-            state=$(%1$ssystemctl show -p LoadState -p ActiveState -p Result -- %2$s) || \
-            { [ -d /run/systemd/system ] || exit 5; exit 1; }; \
-            echo $state >&2; \
-            case $state in \
-            *ActiveState=active*|*ActiveState=reloading*|*ActiveState=refreshing*) exit 0 ;; \
-            *ActiveState=inactive*|*ActiveState=failed*) ;; \
-            *) exit 1 ;; \
-            esac; \
-            case $state in *LoadState=loaded*) exit 7 ;; *) exit 5 ;; esac""";
-
-    private static final String JOB = """
-            said=$(%1$ssystemctl --no-ask-password %3$s -- %2$s 2>&1) || \
-            { code=$?; printf '%%s%%s\\n' %4$s "$said" >&2; [ $code != 5 ] || exit 5; exit 1; }""";
-
     @Override
     public String command(Resource.Call call, String wrapper) {
-        return call.action() == ResourceAction.MONITOR
-                ? MONITOR.formatted(wrapper, ShellText.quoted(unit))
-                : JOB.formatted(wrapper, ShellText.quoted(unit), call.action().word(), REASON_PREFIX);
+        return "exec " + wrapper + "/bin/sh -c " + ShellText.quoted("unit=$1; " + SystemdCommands.of(call))
+                + " awa-unit " + ShellText.quoted(unit);
     }
 
     @Override

@@ -49,13 +49,16 @@ public record ControlFile(
 
     /**
      * {@code systemctl is-active} ends with 3 for a unit that is stopped, and also for one that is still being stopped. Within a {@code
-     * status} line it ends with 4 for the latter, so that no other node starts the package before it is stopped here.
+     * status} line it ends with 4 for the latter, so that no other node starts the package before it is stopped here. It
+     * ends with 1, as a stopped package does, if systemd has not answered, so it is repeated then.
      */
     private static final String EXACT_SYSTEMCTL = "systemctl() {"
-            + " command systemctl \"$@\" && return; code=$?;"
+            + " while command systemctl \"$@\" && return; code=$?; [ \"$1:$code\" = is-active:1 ]"
+            + " && [ \"$(command systemctl is-system-running)\" != offline ]; do sleep 0.2; done;"
             + " [ \"$1\" = is-active ] && [ $code -eq 3 ] || return $code;"
             + " shift; units=; for each; do case $each in -*) ;; *) units=\"$units $each\" ;; esac; done;"
-            + " ! command systemctl show --property=ActiveState --value $units | grep -Eqv '^(inactive|failed|)$' || return 4;"
+            + " states=$(command systemctl show --property=ActiveState --value $units) || return 4;"
+            + " ! echo \"$states\" | grep -Eqv '^(inactive|failed|)$' || return 4;"
             + " return 3; }; ";
 
     private static final List<String> LINES = List.of("start", "stop", "status", FENCE);

@@ -46,7 +46,7 @@ class ControlScriptIT {
 
     /**
      * {@code systemctl is-active} also ends with 3 while a unit is being stopped. If that counted as stopped, another node would start the
-     * package too early.
+     * package too early. The first call gets no answer from systemd.
      */
     @ParameterizedTest
     @CsvSource({"active,0", "inactive,1", "failed,1", "deactivating,4", "activating,4", "reloading,0"})
@@ -54,6 +54,7 @@ class ControlScriptIT {
         Path programs = Files.createDirectory(directory.resolve("bin"));
         Path systemctl = Files.writeString(programs.resolve("systemctl"), """
                 #!/bin/sh
+                [ -e "$0.answers" ] || { touch "$0.answers"; exit 1; }
                 case "$1 $STATE" in
                  "show "*) echo "$STATE" ;;
                  "is-active active" | "is-active reloading") exit 0 ;;

@@ -1,0 +1,85 @@
+package io.arewealive.core.failover.agents;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The commands for a unit, with a script in place of {@code systemctl}. {@code packaging/src/test/resources.sh} uses the real one. */
+@EnabledOnOs(OS.LINUX)
+class SystemdUnitIT {
+    /** A file {@code on-VERB} changes the next call of that verb. Later lines of the state replace earlier ones. */
+    private static final String SYSTEMCTL = """
+            #!/bin/sh
+            [ "$1" != --no-ask-password ] || shift
+            echo "$*" >>calls
+            if [ -e "on-$1" ]; then mv "on-$1" once; . ./once; fi
+            case $1 in
+              show) cat state ;;
+              start) echo ActiveState=active >>state ;;
+              stop) echo ActiveState=inactive >>state ;;
+            esac
+            """;
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void install() throws IOException {
+        assertTrue(
+                Files.writeString(home.resolve("systemctl"), SYSTEMCTL).toFile().setExecutable(true));
+        state("ActiveState=inactive");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"START, start, inactive, 0", "STOP, stop, active, 7", "MONITOR, show, active, 0"})
+    void callWithoutAnAnswerIsRepeated(ResourceAction action, String verb, String before, int after) throws Exception {
+        state("ActiveState=" + before);
+        on(verb, "echo Connection reset by peer >&2; exit 1");
+
+        assertEquals(0, call(action));
+        assertEquals(after, call(ResourceAction.MONITOR));
+    }
+
+    @Test
+    void failedStartIsNotRepeated() throws Exception {
+        on("start", "echo ActiveState=failed InvocationID=1 >>state; exit 1");
+
+        assertEquals(1, call(ResourceAction.START));
+    }
+
+    @Test
+    void hostWithoutSystemdIsNotAskedAgain() throws Exception {
+        on("show", "exit 1");
+        on("is-system-running", "echo offline; exit 1");
+
+        assertEquals(5, call(ResourceAction.MONITOR));
+    }
+
+    private void state(String properties) throws IOException {
+        Files.writeString(home.resolve("state"), "LoadState=loaded " + properties + "\n");
+    }
+
+    private void on(String verb, String commands) throws IOException {
+        Files.writeString(home.resolve("on-" + verb), commands);
+    }
+
+    private int call(ResourceAction action) throws Exception {
+        String line = new SystemdUnit("web", "web", Map.of())
+                .command(new Resource.Call(action, Duration.ofMinutes(1), Duration.ofSeconds(4), "n1"), "timeout 60 ");
+        var shell = new ProcessBuilder("/bin/sh", "-c", line).directory(home.toFile());
+        shell.environment().put("PATH", home + ":" + System.getenv("PATH"));
+        return shell.start().waitFor();
+    }
+}
