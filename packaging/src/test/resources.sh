@@ -51,3 +51,43 @@ on db-2 'systemctl kill -s KILL site'
 await 'db-1 has them again' serves db-1
 expect db-2 '! findmnt /srv/site && awa events' 'resource_2 .systemd:site., which returned 7'
 on db-1 'awa package delete site'
+
+step 'a shutdown stops a mount and two units in the order of the package'
+for host in "${hosts[@]}"; do
+  units=$work/$host/etc/systemd/system
+  cat >"$work/$host/etc/awa/packages/shop.properties" <<'END'
+resource_1 = systemd:srv-my\\x2dshop.mount
+resource_2 = systemd:shop@my\\x2ddb
+resource_3 = systemd:shop-app
+preferred_owner = db-1 db-2
+END
+  printf '[Mount]\nWhat=tmpfs\nWhere=/srv/my-shop\nType=tmpfs\n' >"$units/srv-my\\x2dshop.mount"
+  cat >"$units/shop@.service" <<'END'
+[Service]
+ExecStart=sleep infinity
+ExecStop=sh -c 'mountpoint /srv/my-shop && echo db >>/root/stops'
+END
+  cat >"$units/shop-app.service" <<'END'
+[Unit]
+After=multi-user.target
+[Service]
+Restart=always
+ExecStart=sleep infinity
+ExecStop=sh -c 'sleep 2; echo app >>/root/stops'
+END
+done
+on db-1 'awa package init /etc/awa/packages/shop.properties'
+await 'db-1 has the shop' on db-3 'awa package status | grep -E "^shop +running +db-1"'
+began=$SECONDS
+on db-1 'systemctl poweroff' || true
+await 'db-2 has the shop' on db-3 'awa package status | grep -E "^shop +running +db-2"'
+await 'db-1 is off' test ! -e "/proc/$(cat "$work/db-1.pid")/fd/0"
+echo "moved and off after $((SECONDS - began)) s"
+[[ $(xargs <"$work/db-1/root/stops") = 'app db' ]] || fail "order of the stops: $(cat "$work/db-1/root/stops")"
+((SECONDS - began < 60)) || fail 'a stop has waited for its time limit'
+power_on db-1
+all_healthy
+on db-2 'systemctl restart awa'
+expect db-2 '! systemctl list-units --all | grep awa-holds && xargs </root/stops' '^app db$'
+all_healthy
+on db-1 'awa package delete shop'

@@ -8,14 +8,14 @@ final class SystemdCommands {
     /** While systemd is executed again, as in its upgrade, calls fail or lose their reply. That says nothing about the unit. */
     private static final String QUERY = """
             query() {
-              until state=$(systemctl show -p LoadState,ActiveState,Result,Job,InvocationID -- "$unit") && [ -n "$state" ]; do
+              until state=$(systemctl show -p Id,LoadState,ActiveState,Result,Job,InvocationID -- "$unit") && [ -n "$state" ]; do
                 [ $? != 127 ] && [ "$(systemctl is-system-running)" != offline ] || exit 5;
                 sleep 0.2;
               done;
               for each in $state; do
                 case $each in
                   LoadState=*) load=${each#*=} ;; ActiveState=*) active=${each#*=} ;; Result=*) result=${each#*=} ;;
-                  Job=*) pending=${each#*=} ;; InvocationID=*) invocation=${each#*=} ;;
+                  Id=*) id=${each#*=} ;; Job=*) pending=${each#*=} ;; InvocationID=*) invocation=${each#*=} ;;
                 esac;
               done;
             };
@@ -29,6 +29,25 @@ final class SystemdCommands {
             };
             """;
 
+    /**
+     * At a shutdown, systemd would stop all units at once. So each has a transient unit that must stop before it, and that lasts until the
+     * server releases it or has ended. An order between the unit and the server itself would form a cycle with {@code
+     * After=multi-user.target}, which systemd breaks by dropping any stop. Such a unit also delays the stop of the server, so the transient
+     * unit begins that.
+     */
+    private static final String HOLD = """
+            server=$(sed -n 's|.*:/system[.]slice/\\(.*[.]slice/\\)*\\([^/]*[.]service\\).*|\\2|p' /proc/self/cgroup | head -n 1);
+            [ -z "$server" ] || for try in 1 2 3 4; do
+              query; systemctl --quiet is-active "$hold" && break;
+              systemd-run --quiet --no-ask-password --collect --unit="$hold" --description="AWA stops $unit"
+                -p "After=$(printf %s "$id" | sed 's/\\\\/&&/g')" -p KillMode=mixed -p SuccessExitStatus=SIGKILL -p TimeoutStopSec=30min
+                /bin/sh -c "trap : TERM; sleep infinity & wait;
+                  ! systemctl is-system-running | grep -qx stopping || systemctl stop --job-mode=ignore-dependencies '$server'" && break;
+            done;
+            """;
+
+    private static final String HOLD_NAME = "hold=awa-holds-$(printf %s \"$unit\" | cksum | tr ' ' -).service; ";
+
     /** A start is repeated only while it is pending, or if it has not reached the unit. */
     private static final String START = """
             query; former=$invocation;
@@ -39,9 +58,12 @@ final class SystemdCommands {
             exit 1
             """;
 
+    /** At a shutdown, the stop of a mount would wait for that of the server, which waits for this one. */
     private static final String STOP = """
             for try in 1 2 3 4; do
-              job stop && exit;
+              systemctl --no-ask-password kill -s KILL "$hold" 2>/dev/null;
+              mode=replace; [ "$(systemctl is-system-running)" != stopping ] || mode=ignore-dependencies;
+              job stop --job-mode=$mode && exit;
             done;
             exit 1
             """;
@@ -58,8 +80,8 @@ final class SystemdCommands {
 
     static String of(Resource.Call call) {
         String commands = switch (call.action()) {
-            case START -> JOB + START;
-            case STOP -> JOB + STOP;
+            case START -> JOB + HOLD_NAME + HOLD + START;
+            case STOP -> JOB + HOLD_NAME + STOP;
             case MONITOR -> "query; " + STATE;
         };
         return (QUERY + commands).replaceAll("\\s+", " ");

@@ -39,6 +39,7 @@ class SystemdUnitIT {
     void install() throws IOException {
         assertTrue(
                 Files.writeString(home.resolve("systemctl"), SYSTEMCTL).toFile().setExecutable(true));
+        Files.createSymbolicLink(home.resolve("systemd-run"), home.resolve("systemctl"));
         state("ActiveState=inactive");
     }
 
@@ -65,6 +66,15 @@ class SystemdUnitIT {
         on("is-system-running", "echo offline; exit 1");
 
         assertEquals(5, call(ResourceAction.MONITOR));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"running, replace", "stopping, ignore-dependencies"})
+    void stopBypassesTheOrderOfSystemdOnlyAtAShutdown(String system, String mode) throws Exception {
+        on("is-system-running", "echo " + system);
+
+        assertEquals(0, call(ResourceAction.STOP));
+        assertTrue(Files.readAllLines(home.resolve("calls")).contains("stop --job-mode=" + mode + " -- web"));
     }
 
     private void state(String properties) throws IOException {
