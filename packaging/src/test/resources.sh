@@ -90,4 +90,11 @@ all_healthy
 on db-2 'systemctl restart awa'
 expect db-2 '! systemctl list-units --all | grep awa-holds && xargs </root/stops' '^app db$'
 all_healthy
+
+step 'one restart by systemd is an event, and the second one a failure'
+on db-1 'awa package move shop db-1 --once && systemctl kill -s KILL shop-app'
+await 'the event' on db-1 'awa events | grep "shop is degraded on db-1.*has restarted it"'
+on db-1 'systemctl kill -s KILL shop-app'
+await 'the failure' on db-1 'awa events | grep "shop has failed on db-1.*restarted it repeatedly"'
+expect db-1 'echo "resource_1 = systemd:systemd-user-sessions" >/etc/awa/packages/empty.properties; awa doctor || true' 'stays active without a process'
 on db-1 'awa package delete shop'

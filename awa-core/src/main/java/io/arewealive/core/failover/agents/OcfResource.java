@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 record OcfResource(String label, AgentLine line, Path program, String instance, Map<ResourceAction, Duration> limits)
         implements Resource {
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(20);
+    private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
     private static final int MAX_METADATA_BYTES = 512 * 1024;
 
     /** Services expect the surroundings that an init system gives them, and must not report to systemd in the name of the server. */
@@ -44,13 +45,21 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
         variables.put(
                 "OCF_RESKEY_CRM_meta_interval", Long.toString(call.interval().toMillis()));
         variables.put("OCF_RESKEY_CRM_meta_on_node", call.node());
-        line.parameters().forEach((name, value) -> variables.put("OCF_RESKEY_" + name, value));
+        parameters().forEach((name, value) -> variables.put("OCF_RESKEY_" + name, value));
+        if (!call.interval().isZero()) { // a deep check needs a resource that runs
+            Optional.ofNullable(line.parameters().get(CHECK_LEVEL))
+                    .ifPresent(level -> variables.put(CHECK_LEVEL, level));
+        }
         return PREPARE
                 + variables.entrySet().stream()
                         .map(each -> each.getKey() + "=" + quoted(each.getValue()))
                         .collect(Collectors.joining(" "))
                 + "; exec " + wrapper + quoted(program.toString()) + " "
                 + call.action().word();
+    }
+
+    private Map<String, String> parameters() {
+        return line.without(List.of(CHECK_LEVEL)).parameters();
     }
 
     private Map<String, String> environment() {
@@ -93,7 +102,7 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
             return AgentMetadata.parse(SmallFile.read(file, MAX_METADATA_BYTES)
                             .orElseThrow(() ->
                                     new IOException("its metadata is longer than " + MAX_METADATA_BYTES + " bytes")))
-                    .inspect(line.parameters());
+                    .inspect(parameters());
         } finally {
             Files.deleteIfExists(file);
         }

@@ -12,6 +12,9 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
     /** Begins the line of output with which an agent explains a failure. */
     String REASON_PREFIX = "ocf-exit-reason:";
 
+    /** The environment variable with a file in which the start and the regular monitors of one run keep their state. */
+    String FILE_VARIABLE = "AWA_RESOURCE_FILE";
+
     /** The environment variable that tells an agent its time limit, in milliseconds. */
     String LIMIT_VARIABLE = "OCF_RESKEY_CRM_meta_timeout";
 

@@ -7,15 +7,16 @@ package io.arewealive.core.failover.agents;
 final class SystemdCommands {
     /** While systemd is executed again, as in its upgrade, calls fail or lose their reply. That says nothing about the unit. */
     private static final String QUERY = """
+            restarts=0;
             query() {
-              until state=$(systemctl show -p Id,LoadState,ActiveState,Result,Job,InvocationID -- "$unit") && [ -n "$state" ]; do
+              until state=$(systemctl show -p Id,LoadState,ActiveState,Result,Job,InvocationID,NRestarts -- "$unit") && [ -n "$state" ]; do
                 [ $? != 127 ] && [ "$(systemctl is-system-running)" != offline ] || exit 5;
                 sleep 0.2;
               done;
               for each in $state; do
                 case $each in
                   LoadState=*) load=${each#*=} ;; ActiveState=*) active=${each#*=} ;; Result=*) result=${each#*=} ;;
-                  Id=*) id=${each#*=} ;; Job=*) pending=${each#*=} ;; InvocationID=*) invocation=${each#*=} ;;
+                  Id=*) id=${each#*=} ;; Job=*) pending=${each#*=} ;; InvocationID=*) invocation=${each#*=} ;; NRestarts=*) restarts=${each#*=} ;;
                 esac;
               done;
             };
@@ -52,7 +53,7 @@ final class SystemdCommands {
     private static final String START = """
             query; former=$invocation;
             for try in 1 2 3 4; do
-              if job start || [ "$active" = active ]; then exit 0; fi;
+              if job start || [ "$active" = active ]; then query; echo "$restarts 0" >"$AWA_RESOURCE_FILE"; exit 0; fi;
               [ -n "$pending" ] || [ "$invocation" = "$former" ] || break;
             done;
             exit 1
@@ -68,7 +69,27 @@ final class SystemdCommands {
             exit 1
             """;
 
-    /** A unit that systemd is restarting has failed: it could otherwise do so for ever, and would not move. */
+    /**
+     * One restart by systemd is reported once, and a second one within ten minutes is a failure: the unit could otherwise crash for ever,
+     * and would not move. The file has the restarts that were seen, and the uptime until which another one is a failure.
+     */
+    private static final String RESTARTS = """
+            query;
+            read -r seen until <"$AWA_RESOURCE_FILE" || seen=$restarts until=0;
+            read -r up _ </proc/uptime;
+            while :; do
+              if [ $((restarts - seen)) -gt $((${up%.*} < until ? 0 : 1)) ]; then
+                echo "ocf-exit-reason:systemd has restarted it repeatedly" >&2; exit 1;
+              fi;
+              case $active in activating|deactivating) sleep 0.2; query ;; *) break ;; esac;
+            done;
+            if [ "$restarts" -gt "$seen" ] && [ "$active" = active ]; then
+              echo "$restarts $((${up%.*} + 600))" >"$AWA_RESOURCE_FILE";
+              echo "ocf-exit-reason:systemd has restarted it" >&2; exit 190;
+            fi;
+            [ "$restarts" -ge "$seen" ] || echo "$restarts $until" >"$AWA_RESOURCE_FILE";
+            """;
+
     private static final String STATE = """
             echo "LoadState=$load ActiveState=$active Result=$result" >&2;
             case $active in active|reloading|refreshing) exit 0 ;; inactive|failed) ;; *) exit 1 ;; esac;
@@ -82,7 +103,7 @@ final class SystemdCommands {
         String commands = switch (call.action()) {
             case START -> JOB + HOLD_NAME + HOLD + START;
             case STOP -> JOB + HOLD_NAME + STOP;
-            case MONITOR -> "query; " + STATE;
+            case MONITOR -> (call.interval().isZero() ? "query; " : RESTARTS) + STATE;
         };
         return (QUERY + commands).replaceAll("\\s+", " ");
     }

@@ -7,6 +7,7 @@ import io.arewealive.core.process.ShellText;
 import io.arewealive.exec.Execution;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -28,7 +29,13 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
         Execution shown = exec.runUnrecorded(
                 label,
                 ProgramCall.of(
-                                List.of("systemctl", "show", "-p", "LoadState", "-p", "UnitFileState", "--", unit),
+                                List.of(
+                                        "systemctl",
+                                        "show",
+                                        "-p",
+                                        "LoadState,UnitFileState,RemainAfterExit",
+                                        "--",
+                                        unit),
                                 QUERY_LIMIT)
                         .forPackage());
         if (!shown.isDone()) {
@@ -46,8 +53,19 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                 lines.contains("LoadState=loaded")
                         ? List.of()
                         : List.of("systemd cannot load it; see why with: systemctl status " + unit),
-                lines.contains("UnitFileState=enabled")
-                        ? List.of("it starts at boot, and then runs twice; run on each host: systemctl disable " + unit)
-                        : List.of());
+                warnings(lines));
+    }
+
+    /** @param properties the lines of {@code systemctl show} */
+    List<String> warnings(List<String> properties) {
+        List<String> warnings = new ArrayList<>();
+        if (properties.contains("UnitFileState=enabled")) {
+            warnings.add("it starts at boot, and then runs twice; run on each host: systemctl disable " + unit);
+        }
+        if (properties.contains("RemainAfterExit=yes") || unit.endsWith(".target")) {
+            warnings.add(
+                    "it stays active without a process, so a crash goes unnoticed; name the unit that has the process, such as postgresql@15-main for postgresql");
+        }
+        return warnings;
     }
 }

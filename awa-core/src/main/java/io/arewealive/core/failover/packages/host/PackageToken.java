@@ -77,6 +77,11 @@ public record PackageToken(
         return started.resolveSibling(number() + ".unstarted-" + index);
     }
 
+    /** Returns the file in which the resource with this index keeps state during this run. */
+    Path resourceFile(int index) {
+        return started.resolveSibling(number() + ".resource-" + index);
+    }
+
     /** Returns the environment variables that mark all processes of this run. */
     Map<String, String> environment() {
         return Map.of("AWA_TOKEN", Long.toString(token), "AWA_PACKAGE_RUN", run, "AWA_BEFORE", before.orElse(""));

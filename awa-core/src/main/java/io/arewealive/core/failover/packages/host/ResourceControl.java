@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages.host;
 
+import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.failover.agents.OcfCodes;
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.ResourceAction;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
 record ResourceControl(
         ControlScript script, PackageDefinition definition, Map<Resource, Map<ResourceAction, Duration>> advised)
         implements PackageControl {
+    private static final AsyncLogger LOG = AsyncLogger.of(ResourceControl.class);
     private static final long FAILED = 4;
     private static final long NO_PROGRAM = 127;
 
@@ -172,6 +174,12 @@ record ResourceControl(
         }
 
         Execution start() throws InterruptedException {
+            for (int index = resources().size() - 1; index > 0; index--) {
+                Optional<Execution> failure = stopIfRunning(resources().get(index));
+                if (failure.isPresent()) {
+                    return failure.get();
+                }
+            }
             for (Resource resource : resources()) {
                 Execution started = call(resource, ResourceAction.START, Duration.ZERO);
                 if (!started.isDone()) {
@@ -181,6 +189,26 @@ record ResourceControl(
                 }
             }
             return result(0, "");
+        }
+
+        /**
+         * A resource that was started by hand since the last probe must not be adopted: it would use the directory beneath the mount that
+         * starts before it. Returns the failure.
+         */
+        private Optional<Execution> stopIfRunning(Resource resource) throws InterruptedException {
+            long code = call(resource, ResourceAction.MONITOR, Duration.ZERO)
+                    .exitCode()
+                    .orElse(-1);
+            if (code != OcfCodes.SUCCESS && code != OcfCodes.DEGRADED) {
+                return Optional.empty();
+            }
+            LOG.warn(
+                    "node={} package {}: {} already runs, and is stopped before the start",
+                    script.node(),
+                    name(),
+                    resource.label());
+            Execution stopped = call(resource, ResourceAction.STOP, Duration.ZERO);
+            return stopped.isDone() ? Optional.empty() : Optional.of(failure(resource, stopped, FAILED));
         }
 
         private void markUnstarted(int first) {
@@ -247,8 +275,15 @@ record ResourceControl(
         private Execution call(Resource resource, ResourceAction action, Duration interval)
                 throws InterruptedException {
             var call = new Resource.Call(action, limit(resource, action, left), interval, script.node());
+            String file = run.equals(PackageToken.NONE)
+                    ? ""
+                    : "export " + Resource.FILE_VARIABLE + "="
+                            + ShellText.quoted(run.resourceFile(resources().indexOf(resource))
+                                    .toString()) + "; ";
             Execution execution = shell(
-                    script.exports(run) + resource.command(call, ""), call.limit(), action == ResourceAction.START);
+                    script.exports(run) + file + resource.command(call, ""),
+                    call.limit(),
+                    action == ResourceAction.START);
             left = left.minus(execution.took());
             return execution;
         }

@@ -149,6 +149,7 @@ class ResourceControlIT {
         assertLinesMatch(
                 Stream.of(
                                 "monitor %s 20000 0",
+                                "monitor %s 20000 0",
                                 "start %s 120000 0",
                                 "monitor %s 20000 4000",
                                 "stop %s [2-5]... 0",
@@ -205,6 +206,31 @@ class ResourceControlIT {
                         "stop_timeout=5 is too short, .* at least 24, .*"),
                 found.warnings());
         assertEquals(Duration.ofSeconds(60), found.limits().get(ResourceAction.STOP));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, stop db;start disk;start db", "exit 1, stop db"})
+    void resourceThatWasStartedByHandIsStoppedBeforeTheStart(String stop, String calls) throws Exception {
+        Files.createFile(home.resolve("db.n1"));
+        agent.on("db", "stop", stop);
+
+        assertEquals(stop.equals("true"), call("start", run).isDone());
+        assertEquals(calls, String.join(";", agent.calls()));
+    }
+
+    @Test
+    void checkLevelAppliesToRegularMonitors() throws Exception {
+        use(agent.resources("db OCF_CHECK_LEVEL=20"));
+        agent.on("db", "monitor", "echo level=$OCF_CHECK_LEVEL >>said");
+
+        call("status", PackageToken.NONE);
+        call("status", run);
+
+        assertEquals(List.of("level=", "level=20"), Files.readAllLines(home.resolve("said")));
+        assertEquals(
+                List.of(),
+                Resources.inspect(control.resources(), Map.of(), programs.exec())
+                        .errors());
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands for a unit, with a script in place of {@code systemctl}. {@code packaging/src/test/resources.sh} uses the real one. */
 @EnabledOnOs(OS.LINUX)
-class SystemdUnitIT {
+class SystemdCommandsIT {
     /** A file {@code on-VERB} changes the next call of that verb. Later lines of the state replace earlier ones. */
     private static final String SYSTEMCTL = """
             #!/bin/sh
@@ -77,6 +78,30 @@ class SystemdUnitIT {
         assertTrue(Files.readAllLines(home.resolve("calls")).contains("stop --job-mode=" + mode + " -- web"));
     }
 
+    @Test
+    void oneRestartIsReportedOnceAndTheSecondIsAFailure() throws Exception {
+        state("ActiveState=inactive NRestarts=5");
+        assertEquals(0, call(ResourceAction.START));
+
+        on("show", "echo ActiveState=activating NRestarts=5; exit");
+        state("ActiveState=active NRestarts=6");
+        assertEquals(OcfCodes.DEGRADED, call(ResourceAction.MONITOR));
+        assertEquals(0, call(ResourceAction.MONITOR));
+
+        state("ActiveState=active NRestarts=7");
+        assertEquals(1, call(ResourceAction.MONITOR));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"postgresql, yes, 1", "shop.target, no, 1", "nginx, no, 0"})
+    void unitThatProvesNothingIsAWarning(String unit, String remains, int warnings) {
+        assertEquals(
+                warnings,
+                new SystemdUnit(unit, unit, Map.of())
+                        .warnings(List.of("RemainAfterExit=" + remains))
+                        .size());
+    }
+
     private void state(String properties) throws IOException {
         Files.writeString(home.resolve("state"), "LoadState=loaded " + properties + "\n");
     }
@@ -90,6 +115,7 @@ class SystemdUnitIT {
                 .command(new Resource.Call(action, Duration.ofMinutes(1), Duration.ofSeconds(4), "n1"), "timeout 60 ");
         var shell = new ProcessBuilder("/bin/sh", "-c", line).directory(home.toFile());
         shell.environment().put("PATH", home + ":" + System.getenv("PATH"));
+        shell.environment().put(Resource.FILE_VARIABLE, home.resolve("restarts").toString());
         return shell.start().waitFor();
     }
 }
