@@ -176,7 +176,11 @@ public enum ProblemCode {
     /** Ephemeral nodes keep ending without leaving, whether or not they are replaced. */
     INSTANCES_CRASHING,
     /** Fewer nodes are running than {@code awa.min-instances} requires. */
-    TOO_FEW_INSTANCES;
+    TOO_FEW_INSTANCES,
+    /** The network interface for an address of a package has no link. */
+    PACKAGE_LINK_DOWN,
+    /** The files of a package name different resources on its nodes. */
+    PACKAGE_FILES_DIFFER;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

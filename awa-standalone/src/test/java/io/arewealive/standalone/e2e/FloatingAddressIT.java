@@ -136,6 +136,36 @@ class FloatingAddressIT {
                 "the host lost its own address together with that of the package");
     }
 
+    @Test
+    void movesAddressWhoseOwnInterfaceLosesTheLink() throws Exception {
+        for (int host = 1; host < CLIENT; host++) {
+            network.addSecondInterface(host, "10.78.0." + host + "/24");
+        }
+        startServers("default");
+        assertEquals(
+                0,
+                awa(1, "package", "address", "web", "10.78.0.50", "--nodes", "n1,n2,n3")
+                        .code());
+        assertEquals(
+                0,
+                awa(1, "package", "address", "web2", "10.78.0.52", "--together", "web")
+                        .code());
+        assertEquals(
+                0,
+                awa(1, "package", "address", "stays", "10.78.0.51", "--nodes", "n1,n3", "--ignore-link")
+                        .code());
+        await().atMost(Box.LONGEST)
+                .until(() -> network.hasAddress(1, "10.78.0.52") && network.hasAddress(1, "10.78.0.51"));
+
+        network.setSecondLink(2, false);
+        network.setSecondLink(1, false);
+
+        await().atMost(Box.LONGEST)
+                .until(() -> network.hasAddress(3, "10.78.0.50") && network.hasAddress(3, "10.78.0.52"));
+        assertTrue(awa(3, "status").out().contains("has no link on n1"));
+        assertTrue(network.hasAddress(1, "10.78.0.51"));
+    }
+
     /** The servers have no IPv6 address in that network, so the command names the interface. */
     @Test
     void movesIpv6Address() throws Exception {
@@ -319,7 +349,7 @@ class FloatingAddressIT {
                 awa.security.insecure=true
                 awa.store=none
                 awa.profile=%s
-                awa.packages.networks=10.77.0.0/24,fd77::/64
+                awa.packages.networks=10.77.0.0/24,10.78.0.0/24,fd77::/64
                 """.formatted(host, Namespaces.address(host), profile));
         List<String> command = new ArrayList<>(List.of("server", "--no-input"));
         if (isNew) {

@@ -112,6 +112,17 @@ final class Namespaces implements AutoCloseable {
         in(number, "address add " + address + " dev eth0 nodad");
     }
 
+    /** Adds the interface eth1, which leads to no other host. */
+    void addSecondInterface(int number, String address) {
+        in(number, "link add eth1 up type veth peer name port1");
+        in(number, "address add " + address + " dev eth1");
+        setSecondLink(number, true);
+    }
+
+    void setSecondLink(int number, boolean isUp) {
+        in(number, "link set port1 " + (isUp ? "up" : "down"));
+    }
+
     void removeAddress(int number, String address, int length) {
         in(number, "address del " + address + "/" + length + " dev eth0");
     }

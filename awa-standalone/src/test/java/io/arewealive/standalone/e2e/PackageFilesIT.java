@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.MarkerAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +60,27 @@ class PackageFilesIT {
 
             assertEquals(0, first.awa("package", "ban", "web", "db-1").code());
             awaitText(() -> first.awa("events").out(), BACKSLASH);
+        }
+    }
+
+    @Test
+    void warnsOfFilesThatDifferInTheirResources() throws IOException {
+        MarkerAgent agent = MarkerAgent.in(home);
+        try (Boxes servers = Boxes.of(home, 2, PackageFilesIT::configure)) {
+            Box first = servers.box(1);
+            write(servers.box(2), agent.resources("disk"));
+            assertEquals(
+                    0,
+                    first.awa(
+                                    "package",
+                                    "init",
+                                    write(first, agent.resources("disk", "db")).toString())
+                            .code());
+            awaitText(() -> first.awa("doctor").out(), "its files differ in their resources");
+
+            write(servers.box(2), agent.resources("disk", "db port=1"));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> !first.awa("status").out().contains("its files differ"));
         }
     }
 

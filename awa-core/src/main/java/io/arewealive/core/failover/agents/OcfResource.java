@@ -38,6 +38,11 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
     }
 
     @Override
+    public String agent() {
+        return line.agent();
+    }
+
+    @Override
     public String command(Resource.Call call, String wrapper) {
         Map<String, String> variables = environment();
         variables.put("OCF_RESOURCE_INSTANCE", instance);

@@ -36,6 +36,9 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
     /** Returns the name in messages, such as {@code resource_2 (ocf:heartbeat:pgsql)}. */
     String label();
 
+    /** Returns the agent as the file names it, such as {@code ocf:heartbeat:pgsql}. */
+    String agent();
+
     /** Returns the time limits in the line of this resource, which replace the advice of its agent. */
     Map<ResourceAction, Duration> limits();
 

@@ -19,6 +19,11 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     private static final Duration QUERY_LIMIT = Duration.ofSeconds(20);
 
     @Override
+    public String agent() {
+        return "systemd:" + unit.replaceFirst("\\.service$", "");
+    }
+
+    @Override
     public String command(Resource.Call call, String wrapper) {
         return "exec " + wrapper + "/bin/sh -c " + ShellText.quoted("unit=$1; " + SystemdCommands.of(call))
                 + " awa-unit " + ShellText.quoted(unit);

@@ -3,11 +3,14 @@ package io.arewealive.core.failover.packages;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.failover.agents.FenceAgent;
 import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.packages.host.LinkMonitor;
 import io.arewealive.core.failover.packages.host.PackageControl;
 import io.arewealive.core.failover.packages.host.PackageControls;
 import io.arewealive.core.failover.packages.host.StopSupervisor;
+import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.HostGuard;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.ServiceAddress;
 import io.arewealive.core.failover.packages.rules.LocalNode;
 import io.arewealive.core.failover.packages.rules.PackageDecision;
 import io.arewealive.core.failover.packages.rules.PackageMachine;
@@ -20,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 
 /** Gives the {@link PackageMachine} of one package its input, and executes its decisions. Used by the thread of the controller only. */
 final class PackageExecutor implements LocalNode, AutoCloseable {
@@ -31,6 +35,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     private final PackageMachine machine;
     private final SerialCalls calls;
     private final SerialCalls fences;
+    private final LinkMonitor links = new LinkMonitor();
 
     /** Results from other threads, one for each call and write. */
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
@@ -42,6 +47,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     private Optional<PackageCandidacy> candidacy = Optional.empty();
     private Optional<LocalNode.Lease> lease = Optional.empty();
     private Optional<PackageRun> run = Optional.empty();
+    private HostFacts facts = HostFacts.UNKNOWN;
     private String failureSecret = CrashNotifier.newSecret();
 
     PackageExecutor(String name, PackageContext context) {
@@ -61,6 +67,9 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
             machine.resourcesChanged();
         }
         defect = current.defect();
+        facts = current.control().isPresent() || machine.hasRun()
+                ? readFacts(placement.packages().definitions().getOrDefault(name, PackageDefinition.DEFAULT))
+                : HostFacts.UNKNOWN;
         for (Runnable result = results.poll(); result != null; result = results.poll()) {
             result.run();
         }
@@ -76,6 +85,16 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         if (machine.isSettled()) {
             candidacy.ifPresent(PackageCandidacy::settle);
         }
+    }
+
+    /** A run keeps the addresses with which it has started. */
+    private HostFacts readFacts(PackageDefinition definition) {
+        List<ServiceAddress> addresses = definition.ignoresLink()
+                ? List.of()
+                : run().map(PackageRun::definition).orElse(definition).addresses();
+        return new HostFacts(
+                resources().stream().map(Resource::agent).collect(Collectors.joining(", ")),
+                links.read(addresses, context.node().nanos().getAsLong()));
     }
 
     private List<Resource> resources() {
@@ -189,6 +208,11 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     @Override
     public Optional<String> defect() {
         return defect;
+    }
+
+    @Override
+    public HostFacts facts() {
+        return facts;
     }
 
     @Override

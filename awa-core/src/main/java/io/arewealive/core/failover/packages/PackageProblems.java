@@ -42,7 +42,7 @@ public final class PackageProblems {
                     return Stream.concat(
                             Stream.of(bound(each, records, wording), worst, overruled(view))
                                     .flatMap(Optional::stream),
-                            unusableElsewhere(view));
+                            Stream.concat(unusableElsewhere(view), HostProblems.of(view)));
                 })
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages;
 import static io.arewealive.core.failover.packages.SimCluster.SECOND;
 import static io.arewealive.core.failover.packages.SimCluster.TICK;
 
+import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -59,6 +60,7 @@ final class SimHost {
     Optional<SimServer> server = Optional.empty();
     boolean programRuns;
     boolean isRetired;
+    HostFacts facts = HostFacts.UNKNOWN;
     boolean isInMaintenance;
     OptionalLong stoppedNanos = OptionalLong.empty();
 

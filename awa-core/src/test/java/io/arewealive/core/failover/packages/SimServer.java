@@ -9,6 +9,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.LeadershipCommands;
 import io.arewealive.core.failover.leadership.LeadershipStates;
 import io.arewealive.core.failover.packages.SimHost.Word;
+import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.HostGuard;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.Presence;
@@ -331,6 +332,11 @@ class SimServer implements LocalNode {
     @Override
     public Optional<String> defect() {
         return Optional.empty();
+    }
+
+    @Override
+    public HostFacts facts() {
+        return host.facts;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
@@ -144,6 +145,11 @@ public final class PackageGroup extends Group {
                 description = "Packages that must run on other nodes.")
         private List<String> apart = List.of();
 
+        @Option(
+                names = "--ignore-link",
+                description = "Do not move the package when its network interface loses the link.")
+        private boolean ignoresLink;
+
         AddressCommand(Shell shell) {
             super(shell);
         }
@@ -157,6 +163,9 @@ public final class PackageGroup extends Group {
                 device.ifPresent(each -> variables.put("netdev" + suffix, each));
             }
             variables.put(Packages.NODES, String.join(",", nodes));
+            if (ignoresLink) {
+                variables.put(PackageVariables.IGNORE_LINK, "yes");
+            }
             variables.put("before", String.join(",", before));
             variables.put("together", String.join(",", together));
             variables.put("apart", String.join(",", apart));

@@ -34,7 +34,8 @@ import java.util.concurrent.TimeUnit;
 public final class ScriptVariables {
 
     private static final int TIMEOUT_SECONDS = 10;
-    private static final Set<String> FLAGS = Set.of("failback", ControlFile.FENCE, PackageVariables.WATCHDOG);
+    private static final Set<String> FLAGS =
+            Set.of("failback", ControlFile.FENCE, PackageVariables.WATCHDOG, PackageVariables.IGNORE_LINK);
 
     private final Path script;
     /** The variables of a control file; empty for a script. */

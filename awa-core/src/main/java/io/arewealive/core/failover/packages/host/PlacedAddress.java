@@ -59,10 +59,11 @@ final class PlacedAddress {
         this.address = address;
         this.exec = exec;
         this.nanos = nanos;
-        this.device = findDevice()
+        this.device = findDevice(address)
                 .orElseThrow(() -> new IOException("no network interface of this node has an address in the network of "
                         + address + "; name the interface with netdev"));
-        this.network = Optional.ofNullable(NetworkInterface.getByName(device)).flatMap(this::networkOn);
+        this.network =
+                Optional.ofNullable(NetworkInterface.getByName(device)).flatMap(each -> networkOn(address, each));
         IpPrefix prefix = address.prefix();
         this.placed = network.isPresent()
                 ? new IpPrefix(prefix.address(), prefix.address().getAddress().length * Byte.SIZE)
@@ -70,17 +71,17 @@ final class PlacedAddress {
     }
 
     /** Returns the interface of this host to which the address is assigned. */
-    private Optional<String> findDevice() throws SocketException {
+    static Optional<String> findDevice(ServiceAddress address) throws SocketException {
         return address.device().isPresent()
                 ? address.device()
                 : NetworkInterface.networkInterfaces()
-                        .filter(each -> networkOn(each).isPresent())
+                        .filter(each -> networkOn(address, each).isPresent())
                         .map(NetworkInterface::getName)
                         .findFirst();
     }
 
     /** Returns the network of another address of this interface, if it contains the service address. */
-    private Optional<IpPrefix> networkOn(NetworkInterface device) {
+    private static Optional<IpPrefix> networkOn(ServiceAddress address, NetworkInterface device) {
         return device.getInterfaceAddresses().stream()
                 .filter(own -> !own.getAddress().equals(address.prefix().address()) && own.getNetworkPrefixLength() > 0)
                 .map(own -> new IpPrefix(own.getAddress(), own.getNetworkPrefixLength()))

@@ -21,6 +21,7 @@ import java.util.List;
  * @param freezes whether the package continues without a quorum, in which case no other node takes over
  * @param fences whether the control script can ensure that another node does not run the package
  * @param watchdog whether a host resets itself if it does not stop the package in time
+ * @param ignoresLink whether the package stays on a node whose network interface for an address has no link
  */
 public record PackageDefinition(
         Duration start,
@@ -36,7 +37,8 @@ public record PackageDefinition(
         PlacementConstraints constraints,
         boolean freezes,
         boolean fences,
-        boolean watchdog) {
+        boolean watchdog,
+        boolean ignoresLink) {
 
     /** The defaults for control scripts. */
     public static final PackageDefinition DEFAULT = new PackageDefinition(
@@ -51,6 +53,7 @@ public record PackageDefinition(
             true,
             List.of(),
             PlacementConstraints.NONE,
+            false,
             false,
             false,
             false);
@@ -85,14 +88,47 @@ public record PackageDefinition(
                 constraints,
                 freezes,
                 fences,
-                watchdog);
+                watchdog,
+                ignoresLink);
+    }
+
+    PackageDefinition ignoringLink(boolean ignores) {
+        return new PackageDefinition(
+                start,
+                stop,
+                status,
+                pace,
+                prefer,
+                failback,
+                restarts,
+                addresses,
+                scripted,
+                nodes,
+                constraints,
+                freezes,
+                fences,
+                watchdog,
+                ignores);
     }
 
     /** Returns a copy with these relations to other packages. */
     public PackageDefinition placed(PlacementConstraints how) {
         return new PackageDefinition(
-                start, stop, status, pace, prefer, failback, restarts, addresses, scripted, nodes, how, freezes, fences,
-                watchdog);
+                start,
+                stop,
+                status,
+                pace,
+                prefer,
+                failback,
+                restarts,
+                addresses,
+                scripted,
+                nodes,
+                how,
+                freezes,
+                fences,
+                watchdog,
+                ignoresLink);
     }
 
     /**
@@ -113,6 +149,7 @@ public record PackageDefinition(
                 false,
                 nodes,
                 PlacementConstraints.NONE,
+                false,
                 false,
                 false,
                 false);

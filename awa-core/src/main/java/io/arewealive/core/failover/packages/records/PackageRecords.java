@@ -45,7 +45,8 @@ public final class PackageRecords {
                             .put("apart", definition.constraints().apart())
                             .put("quorumLoss", definition.freezes() ? FREEZE : "stop")
                             .put("fence", definition.fences())
-                            .putIfSet("watchdog", definition.watchdog()),
+                            .putIfSet("watchdog", definition.watchdog())
+                            .putIfSet("ignoreLink", definition.ignoresLink()),
                     PackageRecords::definition)
             .named("plan");
 
@@ -108,7 +109,8 @@ public final class PackageRecords {
                 new PlacementConstraints(fields.texts("before"), fields.texts("together"), fields.texts("apart")),
                 fields.text("quorumLoss", "").equals(FREEZE),
                 fields.flag("fence", false),
-                fields.flag("watchdog", false));
+                fields.flag("watchdog", false),
+                fields.flag("ignoreLink", false));
     }
 
     private static Map<String, Instant> bans(RecordFields fields) {

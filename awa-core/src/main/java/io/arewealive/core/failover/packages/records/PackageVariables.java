@@ -27,6 +27,9 @@ public final class PackageVariables {
     /** The variable that declares a fence. */
     public static final String FENCE = "fence";
 
+    /** The variable that switches the monitoring of links off. */
+    public static final String IGNORE_LINK = "ignore_link";
+
     /** The highest time limit. */
     public static final int MAX_SECONDS = 3_600;
 
@@ -85,7 +88,16 @@ public final class PackageVariables {
                 constraints(),
                 freezesOnQuorumLoss(),
                 flag(FENCE, false),
-                watchdog());
+                watchdog(),
+                ignoresLink());
+    }
+
+    private boolean ignoresLink() {
+        boolean ignores = flag(IGNORE_LINK, false);
+        if (!ignores) {
+            values.remove(IGNORE_LINK); // earlier servers do not know it
+        }
+        return ignores;
     }
 
     private boolean watchdog() {
@@ -109,7 +121,9 @@ public final class PackageVariables {
         if (addresses.isEmpty()) {
             throw new IllegalArgumentException("a package without a control script needs an address in ip");
         }
-        return PackageDefinition.of(addresses, words(Packages.NODES)).placed(constraints());
+        return PackageDefinition.of(addresses, words(Packages.NODES))
+                .placed(constraints())
+                .ignoringLink(ignoresLink());
     }
 
     private PlacementConstraints constraints() {

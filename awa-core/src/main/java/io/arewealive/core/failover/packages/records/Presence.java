@@ -59,8 +59,17 @@ public record Presence(
      * @param name its name at that time
      * @param address the host name or address of its machine
      * @param incarnation 0 if the node has not written the record itself
+     * @param facts only while the package is started or stopped. In other states each change of the record would delay a fence
      */
-    public record Host(NodeId id, String name, String address, long incarnation) {}
+    public record Host(NodeId id, String name, String address, long incarnation, HostFacts facts) {
+        public Host(NodeId id, String name, String address, long incarnation) {
+            this(id, name, address, incarnation, HostFacts.UNKNOWN);
+        }
+
+        public Host with(HostFacts other) {
+            return new Host(id, name, address, incarnation, other);
+        }
+    }
 
     /**
      * One start of a package.

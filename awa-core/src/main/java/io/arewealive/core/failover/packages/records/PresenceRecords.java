@@ -2,6 +2,7 @@ package io.arewealive.core.failover.packages.records;
 
 import io.arewealive.core.failover.leadership.ReservedKeys;
 import io.arewealive.core.failover.packages.records.Presence.State;
+import io.arewealive.core.records.RecordFields;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.node.NodeId;
@@ -20,6 +21,9 @@ public final class PresenceRecords {
                     .put("name", presence.host().name())
                     .put("host", presence.host().address())
                     .put("incarnation", presence.host().incarnation())
+                    .putIfSet("resources", presence.host().facts().resources())
+                    .putIfSet("linkUp", presence.host().facts().link() == HostFacts.Link.UP)
+                    .putIfSet("linkDown", presence.host().facts().link() == HostFacts.Link.DOWN)
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
@@ -37,7 +41,8 @@ public final class PresenceRecords {
                             fields.node("node"),
                             fields.text("name"),
                             fields.text("host"),
-                            fields.number("incarnation")),
+                            fields.number("incarnation"),
+                            new HostFacts(fields.text("resources", ""), link(fields))),
                     fields.word("state", State.class),
                     fields.number("round"),
                     new Presence.Run(
@@ -55,6 +60,13 @@ public final class PresenceRecords {
     private static final Pattern NODE_ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private PresenceRecords() {}
+
+    private static HostFacts.Link link(RecordFields fields) {
+        if (fields.flag("linkDown", false)) {
+            return HostFacts.Link.DOWN;
+        }
+        return fields.flag("linkUp", false) ? HostFacts.Link.UP : HostFacts.Link.UNKNOWN;
+    }
 
     public static String nameOf(String packageName, NodeId node) {
         return packageName + "/" + node;

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages.rules;
 
+import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.HostGuard;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.Presence;
@@ -34,6 +35,8 @@ public interface LocalNode {
 
     /** Returns why the control script on this node cannot be used, if it has one. */
     Optional<String> defect();
+
+    HostFacts facts();
 
     /** Returns the {@link Presence.Run#stoppedDigest} of the current stop supervisor. */
     String stoppedDigest();

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.packages.rules;
 
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
+import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
@@ -26,7 +27,11 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
 
     private static final int MOVED_PRIORITY = 2_000;
 
+    private static final int NO_LINK_PRIORITY = -1;
     private static final Duration FAILBACK_DELAY = Duration.ofSeconds(10);
+
+    /** The links of all nodes do not fail or return at the same moment, even if their switch does. */
+    private static final Duration LINK_DELAY = Duration.ofSeconds(2);
 
     /** How long a node does not claim a package that has failed there. */
     static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
@@ -52,7 +57,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                         && !isKeptAwayByMaintenance(name)
                         && havePredecessorsStarted(name)
                         && isPlacedHere(name)
-                ? Optional.of(options(priority(name, packages.self())))
+                ? Optional.of(
+                        options(lacksLink(name, packages.self()) ? NO_LINK_PRIORITY : priority(name, packages.self())))
                 : Optional.empty();
     }
 
@@ -143,6 +149,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         if (allRest || isInMaintenance(name)) {
             return Optional.empty();
         }
+        List<String> linked = nodesWithBetterLink(name);
+        if (!linked.isEmpty()) {
+            return Optional.of(new Move("only " + linked + " have a link", LINK_DELAY, Duration.ZERO));
+        }
         Optional<String> bound = desiredState(name).move().filter(to -> isReadyFor(name, to));
         if (bound.isPresent()) {
             boolean isSteady = packages.isNode(
@@ -154,6 +164,25 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                     Duration.ZERO));
         }
         return failedBeside(name).or(() -> better(name));
+    }
+
+    /** Returns the candidates that are known to have the links which the group of a package lacks on this node. */
+    private List<String> nodesWithBetterLink(String name) {
+        List<String> cutOff = group(name).stream()
+                .filter(each -> packages.reportsLink(each, packages.self(), HostFacts.Link.DOWN))
+                .toList();
+        return cutOff.isEmpty() || group(name).stream().anyMatch(this::isInMaintenance)
+                ? List.of()
+                : packages.candidates(name).stream()
+                        .filter(node -> isReadyFor(name, node)
+                                && cutOff.stream()
+                                        .allMatch(each -> packages.reportsLink(each, node, HostFacts.Link.UP)))
+                        .sorted()
+                        .toList();
+    }
+
+    private boolean lacksLink(String name, String node) {
+        return group(name).stream().anyMatch(each -> packages.reportsLink(each, node, HostFacts.Link.DOWN));
     }
 
     /** A package that must run together with this one has failed here, and another node may be able to run both. */
@@ -189,7 +218,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     private boolean isReadyFor(String name, String node) {
         return !node.equals(packages.self())
                 && packages.candidates(name).contains(node)
-                && packages.isNode(node, PackagesSnapshot::isAvailable);
+                && packages.isNode(node, PackagesSnapshot::isAvailable)
+                && !lacksLink(name, node);
     }
 
     private int priority(String name, String node) {

@@ -2,10 +2,12 @@ package io.arewealive.core.failover.packages.rules;
 
 import io.arewealive.core.failover.leadership.LeadershipView;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
+import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.failover.packages.records.PresenceRecords;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordSnapshot;
@@ -107,6 +109,14 @@ public record PackagesSnapshot(
                                         ? each.host().incarnation() >= known
                                         : each.host().incarnation() == known)))
                 .isPresent();
+    }
+
+    boolean reportsLink(String name, String node, HostFacts.Link link) {
+        return isNode(
+                node,
+                row -> records.find(PresenceRecords.PRESENCES, PresenceRecords.nameOf(name, row.id()))
+                        .filter(each -> each.host().facts().link() == link)
+                        .isPresent());
     }
 
     boolean isNode(String node, Predicate<NodeStatus> which) {

@@ -78,7 +78,11 @@ final class PresenceRules {
             return stored;
         }
         if (step.view().isCurrent(run.token())) {
-            return new Presence(step.self(), State.STARTED, step.view().round(), run);
+            return new Presence(
+                    step.self().with(step.local().facts()),
+                    State.STARTED,
+                    step.view().round(),
+                    run);
         }
         return stored.state() == State.STARTED || stored.state() == State.CHECKING || !isStillRunning(step)
                 ? checking(step, stored)
@@ -124,10 +128,11 @@ final class PresenceRules {
         Optional<String> defect = step.local().defect().or(probes::inability);
         boolean isNeeded = stored.state() != State.STOPPED
                 || !stored.defect().equals(defect)
+                || !stored.host().facts().equals(step.local().facts())
                 || (step.view().definition().scripted() && probes.round() != PackageView.NO_ROUND);
         return isNeeded && !probes.isCalling()
                 ? new Presence(
-                                step.self(),
+                                step.self().with(step.local().facts()),
                                 State.STOPPED,
                                 probes.round(),
                                 stored.run().unsupervised())

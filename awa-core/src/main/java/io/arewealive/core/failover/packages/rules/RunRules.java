@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages.rules;
 
+import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.HostGuard;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageReport;
@@ -165,16 +166,25 @@ final class RunRules {
         }
         run = describe(
                 step, run.token(), run.failureDigest()); // the control or the stop supervisor may have been replaced
-        lastCheck.ifPresent(check -> reports.addIfChanged(
-                step,
-                run,
-                candidacy.isEnding()
-                        ? PackageState.HALTING
-                        : check.isOk() ? PackageState.RUNNING : PackageState.DEGRADED,
-                check.problem()));
+        lastCheck
+                .map(check -> withLink(step, check))
+                .ifPresent(check -> reports.addIfChanged(
+                        step,
+                        run,
+                        candidacy.isEnding()
+                                ? PackageState.HALTING
+                                : check.isOk() ? PackageState.RUNNING : PackageState.DEGRADED,
+                        check.problem()));
         if (!step.view().isInMaintenance()) {
             callIfDue(step, PackageDecision.Check::new);
         }
+    }
+
+    private static CallResult withLink(PackageStep step, CallResult check) {
+        return step.local().facts().link() == HostFacts.Link.DOWN
+                        && !step.view().isInMaintenance()
+                ? CallResult.impaired("the network interface of its address has no link")
+                : check;
     }
 
     private void callIfDue(PackageStep step, LongFunction<PackageDecision.Call> which) {

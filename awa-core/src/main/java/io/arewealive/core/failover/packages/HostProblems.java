@@ -1,0 +1,65 @@
+package io.arewealive.core.failover.packages;
+
+import io.arewealive.core.failover.packages.host.ControlFile;
+import io.arewealive.core.failover.packages.records.HostFacts;
+import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The problems that follow from the {@link HostFacts} of the nodes that are not lost. */
+final class HostProblems {
+    private HostProblems() {}
+
+    static Stream<Problem> of(PackageView view) {
+        if (view.isInMaintenance()) {
+            return Stream.empty();
+        }
+        List<Presence> known =
+                view.presences().filter(each -> !view.isLost(each.node())).toList();
+        return Stream.concat(
+                known.stream()
+                        .filter(each ->
+                                view.desired().run() && each.host().facts().link() == HostFacts.Link.DOWN)
+                        .map(each -> linkDown(view, each)),
+                differences(view, known).stream());
+    }
+
+    private static Problem linkDown(PackageView view, Presence presence) {
+        boolean isInMaintenance =
+                view.row(presence.node()).flatMap(NodeStatus::maintenance).isPresent();
+        Severity usual = presence.mayRun() ? Severity.CRITICAL : Severity.WARNING;
+        return new Problem(
+                ProblemCode.PACKAGE_LINK_DOWN,
+                isInMaintenance ? Severity.INFO : usual,
+                "package " + view.name(),
+                "the network interface for its address has no link on " + view.nameOf(presence)
+                        + (presence.mayRun() ? ", where it runs, so clients cannot reach it" : ""),
+                "check the cable and the port of the switch");
+    }
+
+    private static Optional<Problem> differences(PackageView view, List<Presence> known) {
+        Map<String, String> variants = new TreeMap<>();
+        for (Presence each : known) {
+            String resources = each.host().facts().resources();
+            if (!resources.isEmpty()) {
+                variants.putIfAbsent(resources, view.nameOf(each) + " has " + resources);
+            }
+        }
+        return variants.size() < 2
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        ProblemCode.PACKAGE_FILES_DIFFER,
+                        Severity.WARNING,
+                        "package " + view.name(),
+                        "its files differ in their resources: " + String.join("; ", variants.values()),
+                        "copy the correct " + view.name() + ControlFile.EXTENSION + " to all hosts"));
+    }
+}

@@ -1,0 +1,19 @@
+package io.arewealive.core.failover.packages.records;
+
+/**
+ * What a node reports about its fitness for a package. No safety depends on it.
+ *
+ * @param resources the agents in its file, in their order; empty if unknown. Parameters are omitted: they may be secret, or differ on purpose
+ * @param link the state of the network interfaces for the addresses
+ */
+public record HostFacts(String resources, Link link) {
+    /** The facts of a node that has reported none, such as one of an earlier version. */
+    public static final HostFacts UNKNOWN = new HostFacts("", Link.UNKNOWN);
+
+    /** Whether clients can reach the addresses on a node. */
+    public enum Link {
+        UNKNOWN,
+        UP,
+        DOWN
+    }
+}
