@@ -91,8 +91,13 @@ on db-2 'systemctl restart awa'
 expect db-2 '! systemctl list-units --all | grep awa-holds && xargs </root/stops' '^app db$'
 all_healthy
 
+step 'a package in maintenance starts again after a restart of its server'
+on db-1 'awa package move shop db-1 --once && awa maintenance on shop && systemctl restart awa'
+await 'the start' on db-1 'systemctl is-active shop-app && awa package status | grep -E "^shop +running +db-1"'
+on db-1 'awa maintenance off shop'
+
 step 'one restart by systemd is an event, and the second one a failure'
-on db-1 'awa package move shop db-1 --once && systemctl kill -s KILL shop-app'
+on db-1 'systemctl kill -s KILL shop-app'
 await 'the event' on db-1 'awa events | grep "shop is degraded on db-1.*has restarted it"'
 on db-1 'systemctl kill -s KILL shop-app'
 await 'the failure' on db-1 'awa events | grep "shop has failed on db-1.*restarted it repeatedly"'

@@ -10,6 +10,7 @@ import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.PackageWrites;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.PresenceRecords;
+import io.arewealive.core.failover.packages.records.Resumption;
 import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.records.RecordSnapshot;
@@ -168,7 +169,11 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
             writes.add(new KvWrite.RequireRevision(LeadershipController.holderKey(leadership), 0));
         }
         PresenceRecords.read(name, records).keySet().forEach(node -> writes.add(new PackageWrites(view).delete(node)));
-        for (var type : List.of(PackageRecords.DEFINITIONS, PackageRecords.DESIRED_STATES, PackageRecords.REPORTS)) {
+        for (var type : List.of(
+                PackageRecords.DEFINITIONS,
+                PackageRecords.DESIRED_STATES,
+                PackageRecords.REPORTS,
+                Resumption.RECORDS)) {
             if (records.revision(type, name) != 0) {
                 writes.add(new KvWrite.Unset(type.key(name)));
             }

@@ -40,7 +40,11 @@ public final class PackageProblems {
                             .or(() -> awaited(view))
                             .or(() -> problem(each, wording));
                     return Stream.concat(
-                            Stream.of(bound(each, records, wording), worst, overruled(view))
+                            Stream.of(
+                                            bound(each, records, wording),
+                                            worst,
+                                            overruled(view),
+                                            stoppedInMaintenance(view, wording))
                                     .flatMap(Optional::stream),
                             Stream.concat(unusableElsewhere(view), HostProblems.of(view)));
                 })
@@ -111,6 +115,25 @@ public final class PackageProblems {
                         "ends automatically, or with: "
                                 + wording.name(
                                         Remedies.endMaintenanceFor(PackageController.LEADERSHIP + each.name()))));
+    }
+
+    private static Optional<Problem> stoppedInMaintenance(PackageView view, Wording wording) {
+        if (!view.isInMaintenance()
+                || !view.desired().run()
+                || !view.status().quorum()
+                || view.presences().anyMatch(Presence::mayRun)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                ProblemCode.PACKAGE_NOT_RUNNING,
+                Severity.WARNING,
+                "package " + view.name(),
+                "AWA has stopped it, and starts it "
+                        + (view.resumption().isPresent()
+                                ? "again when all its servers and the packages before it run"
+                                : "only after its maintenance"),
+                "to start it now: "
+                        + wording.name(Remedies.endMaintenanceFor(PackageController.LEADERSHIP + view.name()))));
     }
 
     private static Optional<Problem> twice(PackageView view, Wording wording) {

@@ -49,7 +49,7 @@ class PackagePlantedBugsTest {
                         "no probes after maintenance",
                         "runs twice",
                         "PackageView",
-                        "records.revision(PackageRecords.DESIRED_STATES, name)",
+                        "  records.revision(PackageRecords.DESIRED_STATES, name)",
                         "0"),
                 bug(
                         "a second run that is not reported",

@@ -2,7 +2,6 @@ package io.arewealive.core.failover.packages;
 
 import static io.arewealive.core.failover.packages.SimCluster.SECOND;
 
-import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.PresenceRecords;
 import io.arewealive.node.NodeId;
@@ -122,7 +121,7 @@ final class SimChecks {
     }
 
     private void checkStatus() {
-        boolean isWatched = cluster.hasQuorum() && cluster.view().round() != PackageView.NO_ROUND;
+        boolean isWatched = cluster.hasQuorum() && cluster.view().allowsTakeover();
         long inContact = cluster.running().stream().filter(SimHost::isInContact).count();
         boolean isCritical = isWatched && !cluster.criticalProblems().isEmpty();
         boolean isAnyMute = cluster.hosts.stream().anyMatch(host -> host.isMute);

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /** The records of packages, by the name of the package. */
 public final class PackageRecords {
 
-    private static final String DIRECTORY = "package/";
+    static final String DIRECTORY = "package/";
     private static final String FREEZE = "freeze";
 
     /** The definitions, which operators write. */

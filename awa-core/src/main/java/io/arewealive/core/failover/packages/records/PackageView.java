@@ -96,14 +96,30 @@ public final class PackageView {
 
     /**
      * Returns the number of the current round of probes. Each change by an operator begins a new one. There is none while the package is
-     * stopped or in maintenance, because an operator may then start it by hand.
+     * stopped or in maintenance, because an operator may then start it by hand, except for a {@link Resumption}.
      */
     public long round() {
-        return !isDefined() || !desired().run() || isInMaintenance()
+        if (resumption().filter(Resumption::isDue).isPresent()) {
+            return records.revision(Resumption.RECORDS, name);
+        }
+        return !allowsTakeover()
                 ? NO_ROUND
                 : Math.max(
                         records.revision(PackageRecords.DEFINITIONS, name),
                         records.revision(PackageRecords.DESIRED_STATES, name));
+    }
+
+    /** Returns whether a node may be fenced, or presumed to have stopped the package. */
+    public boolean allowsTakeover() {
+        return isDefined() && desired().run() && !isInMaintenance();
+    }
+
+    /** Returns the resumption that belongs to the current maintenance. */
+    public Optional<Resumption> resumption() {
+        return records.find(Resumption.RECORDS, name)
+                .filter(each -> isInMaintenance()
+                        && desired().run()
+                        && each.desiredRevision() == records.revision(PackageRecords.DESIRED_STATES, name));
     }
 
     public Optional<HeldLease> held() {

@@ -90,7 +90,7 @@ final class FenceRules {
                 && step.view().isLost(presence.node())
                 && step.otherPackages()
                         .filter(other -> other.name().compareTo(step.view().name()) < 0
-                                && other.round() != PackageView.NO_ROUND
+                                && other.allowsTakeover()
                                 && other.candidates().stream().anyMatch(step::isReporting))
                         .flatMap(other -> other.presence(presence.node()).stream())
                         .anyMatch(each -> each.mayRun()
@@ -160,7 +160,7 @@ final class FenceRules {
         if (result.filter(CallResult::isOk).isPresent()) {
             return false;
         }
-        if (call == 0 && (!view.status().quorum() || !view.desired().run() || view.isInMaintenance())) {
+        if (call == 0 && (!view.status().quorum() || !view.allowsTakeover())) {
             return true;
         }
         return !view.isLost(presence.node())

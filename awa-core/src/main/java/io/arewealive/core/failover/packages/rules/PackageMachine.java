@@ -30,6 +30,7 @@ public final class PackageMachine {
     private final PendingReports reports = new PendingReports();
     private final RunRules runs = new RunRules(candidacy, probes, reports);
     private final PresenceRules presence = new PresenceRules(runs, probes);
+    private final ResumptionRules resumption = new ResumptionRules(runs);
     private final FenceRules fences = new FenceRules();
     private final TakeoverRules takeover = new TakeoverRules(fences);
 
@@ -77,12 +78,16 @@ public final class PackageMachine {
             probes.returned(step, number, result);
             runs.returned(step, number, result);
             fences.returned(number, result);
+            resumption.returned(number, result);
         });
         results.clear();
         if (!hasRun() && view.isDefined()) {
             probes.decide(step);
         }
-        candidacy.decide(step, runs.hasStarted(), isFit(step));
+        resumption.decide(step);
+        if (!resumption.delaysStop(step)) {
+            candidacy.decide(step, runs.hasStarted(), isFit(step));
+        }
         reports.update(step);
         runs.decide(step);
         takeover.observe(step);
@@ -91,8 +96,9 @@ public final class PackageMachine {
         Optional<Proposal> own = view.status().quorum()
                 ? reports.propose(step).or(() -> view.isDefined() ? presence.propose(step) : Optional.empty())
                 : Optional.empty();
-        Optional<Proposal> next =
-                own.or(() -> view.status().quorum() && view.isDefined() ? takeover.propose(step) : Optional.empty());
+        Optional<Proposal> next = own.or(() -> view.status().quorum() && view.isDefined()
+                ? resumption.propose(step).or(() -> takeover.propose(step))
+                : Optional.empty());
         next.ifPresentOrElse(proposal -> write(step, proposal), () -> refusal = Optional.empty());
         isSettled = !hasRun()
                 && own.isEmpty()

@@ -49,7 +49,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     Optional<LeadershipOptions> options(String name) {
 
         if (desiredState(name).run() && isInMaintenance(name)) { // it stays on its node, and no other node takes over
-            return isHere(name) ? Optional.of(options(priority(name, packages.self()))) : Optional.empty();
+            return isHere(name) || isResuming(name)
+                    ? Optional.of(options(priority(name, packages.self())))
+                    : Optional.empty();
         }
         return desiredState(name).run()
                         && isAllowed(name)
@@ -60,6 +62,28 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 ? Optional.of(
                         options(lacksLink(name, packages.self()) ? NO_LINK_PRIORITY : priority(name, packages.self())))
                 : Optional.empty();
+    }
+
+    /** Returns whether this process is about to start the package again in its maintenance. */
+    boolean isResuming(String name) {
+        NodeId self = packages.status().viewerId();
+        return packages.view(name)
+                        .resumption()
+                        .filter(each -> each.isDue()
+                                && each.node().equals(self)
+                                && each.incarnation() == packages.incarnationOf(self))
+                        .isPresent()
+                && canResume(name);
+    }
+
+    /** Every node must be there to probe: in maintenance, the record of an absent one does not prove that the package is stopped. */
+    boolean canResume(String name) {
+        PackageView view = packages.view(name);
+        boolean canAllProbe = view.others()
+                .map(Presence::node)
+                .filter(node -> view.definition().scripted() && view.row(node).isPresent())
+                .allMatch(node -> !view.isLost(node) && packages.incarnationOf(node) != 0);
+        return canAllProbe && isAllowed(name) && havePredecessorsStarted(name) && isPlacedHere(name);
     }
 
     private static LeadershipOptions options(int priority) {

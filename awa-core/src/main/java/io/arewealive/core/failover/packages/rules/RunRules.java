@@ -88,6 +88,8 @@ final class RunRules {
         return step.isHolder()
                 && !lease.left().isZero()
                 && round != PackageView.NO_ROUND
+                && (!step.view().isInMaintenance()
+                        || step.placement().isResuming(step.view().name()))
                 && probes.isStoppedIn(round)
                 && step.isStoppedElsewhere();
     }
@@ -222,6 +224,8 @@ final class RunRules {
             stop(step, lease(step).filter(lease -> !lease.left().isZero()).flatMap(any -> result.problem()));
         } else if (phase == Phase.STARTING) {
             phase = Phase.RUNNING;
+            lastCheck = Optional.of(result).filter(any -> step.view().isInMaintenance()); // no check follows then
+
             callAfter(step, Duration.ZERO);
         } else {
             lastCheck = Optional.of(result);
@@ -260,6 +264,11 @@ final class RunRules {
     /** Returns whether a start has begun, and no stop has succeeded since. */
     boolean hasStarted() {
         return phase != Phase.IDLE && phase != Phase.ANNOUNCING;
+    }
+
+    /** Returns whether a start has succeeded, and no stop has begun. */
+    boolean isRunning() {
+        return phase == Phase.RUNNING;
     }
 
     /** Returns whether the run has lasted longer than other nodes wait for it. */

@@ -51,7 +51,7 @@ final class TakeoverRules {
         if (view.status().quorum()) {
             view.held().ifPresent(held -> awaited.add(held.holder().node()));
         }
-        if (view.status().quorum() && view.round() != PackageView.NO_ROUND) {
+        if (view.status().quorum() && view.allowsTakeover()) {
             awaited.addAll(step.unreported());
             view.others().filter(Presence::mayRun).forEach(each -> awaited.add(each.node()));
         }
@@ -82,8 +82,7 @@ final class TakeoverRules {
         return first(step, each -> reportedBySupervisor(step, each))
                 .or(() -> releaseUnusedLease(step))
                 .or(() -> fences.proposeResult(step))
-                .or(() -> step.view().round() == PackageView.NO_ROUND
-                                || step.local().isClosing()
+                .or(() -> !step.view().allowsTakeover() || step.local().isClosing()
                         ? Optional.empty()
                         : first(step, each -> each.mayRun() ? resolve(step, each) : forget(step, each))
                                 .or(() -> reportSilence(step)))
