@@ -6,6 +6,7 @@ import io.arewealive.core.monitoring.action.MasterRules;
 import io.arewealive.core.monitoring.service.ServiceInfo;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;
+import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.ActionStatus;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.ServiceStatus;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The problems of services, instances, checks and actions, with their remedies. */
@@ -108,8 +110,10 @@ public final class ServiceProblems {
                         .add(service.name());
             }
         }
+        byGroup.entrySet()
+                .removeIf(group -> group.getValue().size() < 2
+                        || !isIntended(group.getKey().get(0), group.getKey().get(1), services));
         return byGroup.values().stream()
-                .filter(names -> names.size() > 1)
                 .limit(MAX_PROBLEMS)
                 .map(names -> new Problem(
                         ProblemCode.SEVERAL_MASTERS,
@@ -118,6 +122,22 @@ public final class ServiceProblems {
                         MasterRules.severalMasters(names),
                         MasterRules.severalMastersRemedy(wording)))
                 .toList();
+    }
+
+    /** Loaded only when it is needed. */
+    private static final class Probes {
+        static final Set<String> KINDS = ServiceSettings.probeProviders().keySet();
+    }
+
+    /** Services form a group by chance if they have no cluster, no promote, and the default kind: their probe, or "service" in Java. */
+    private static boolean isIntended(String kind, String cluster, List<ServiceStatus> services) {
+        boolean isDefaultKind = kind.equals("service") || Probes.KINDS.contains(kind);
+        return !isDefaultKind
+                || !cluster.isEmpty()
+                || services.stream()
+                        .anyMatch(each -> each.kind().equals(kind)
+                                && each.cluster().isEmpty()
+                                && each.actions().contains(ActionType.PROMOTE.word()));
     }
 
     private static Problem problem(
