@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,28 @@ class PackageFilesIT {
             write(servers.box(2), agent.resources("disk", "db port=1"));
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> !first.awa("status").out().contains("its files differ"));
+        }
+    }
+
+    @Test
+    void namesMistakesBeforeTheyMatter() throws IOException {
+        try (Boxes servers = Boxes.of(home, 1, PackageFilesIT::configure)) {
+            Box server = servers.box(1);
+            write(server, "start = true\nstop = true\nstatus = true\nressource_2 = systemd:db\n");
+            Path script = Files.writeString(
+                    server.directory().resolve("packages/feed"),
+                    "#!/bin/sh\ncase $1 in start) touch on ;; stop) rm -f on ;; status) test -e on ;; *) exit 2 ;; esac\n");
+            assertTrue(script.toFile().setExecutable(true));
+
+            Box.Result checked = server.awa("config", "check");
+            String findings = server.awa("doctor").out();
+            assertEquals(0, checked.code(), checked::toString);
+            for (String hint : List.of("fence) exit 0 ;;", "ressource_2=, which is not", "test -e /run/awa/web")) {
+                assertTrue(checked.err().contains(hint) && findings.contains(hint), hint + " in " + checked + findings);
+            }
+
+            assertEquals(0, server.awa("package", "init", script.toString()).code());
+            awaitText(() -> server.awa("status").out(), "fence) exit 0 ;;");
         }
     }
 

@@ -155,6 +155,7 @@ public final class PackageController implements AutoCloseable {
                     .or(executor.machine()::inability)
                     .ifPresent(why -> found.add(
                             PackageProblems.unusable(name, packages.status().viewer(), why)));
+            filesOf(name).fenceWarning().ifPresent(why -> found.add(PackageProblems.fenceRejected(name, why)));
             executor.run().ifPresent(run -> runs.put(name, run.definition()));
             if (!definitions.containsKey(name) && executor.isDone()) {
                 executors.remove(name);

@@ -89,6 +89,15 @@ public final class PackageProblems {
                 "remove the cause on " + node + ", which tries again every few seconds");
     }
 
+    static Problem fenceRejected(String name, String why) {
+        return new Problem(
+                ProblemCode.FENCE_UNAVAILABLE,
+                Severity.WARNING,
+                "package " + name,
+                why,
+                "correct the script on all hosts");
+    }
+
     /** Reminds operators that the last {@code awa package move} still applies. */
     private static Optional<Problem> bound(PackageStatus each, RecordSnapshot records, Wording wording) {
         return PackageRecords.desiredState(each.name(), records)

@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.Resources;
+import io.arewealive.core.failover.packages.host.ControlDirectory;
 import io.arewealive.core.failover.packages.host.ControlFile;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.process.ScriptForm;
 import io.arewealive.core.process.ToolPrograms;
+import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.core.settings.UsualForms;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
@@ -64,6 +67,24 @@ public final class ScriptVariables {
             throw new CommandFailed(
                     Exit.FAILED,
                     script + " has both resources and commands; remove start=, stop= and status=, or the resources");
+        }
+    }
+
+    /** Returns why {@code awa package init} would refuse the control files of a server. None of their commands is run. */
+    public static List<String> refusals(AwaConfig config) {
+        return ControlDirectory.check(config).files().keySet().stream()
+                .flatMap(name -> refusal(config, name).stream())
+                .toList();
+    }
+
+    private static Optional<String> refusal(AwaConfig config, String name) {
+        try {
+            var unused = new ScriptVariables(
+                            PackageSettings.of(config).scripts().orElseThrow().resolve(name + ControlFile.EXTENSION))
+                    .values();
+            return Optional.empty();
+        } catch (CommandFailed e) {
+            return Optional.of("awa package init would fail: " + e.getMessage());
         }
     }
 

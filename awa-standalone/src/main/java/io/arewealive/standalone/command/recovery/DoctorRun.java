@@ -8,6 +8,7 @@ import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.ServerOptions;
+import io.arewealive.standalone.command.failover.ScriptVariables;
 import io.arewealive.standalone.control.NoServerException;
 import io.arewealive.standalone.control.NotPermittedException;
 import io.arewealive.standalone.control.ServerProcessInfo;
@@ -43,6 +44,12 @@ final class DoctorRun {
         Optional<ClusterStatus> status = status(found);
         found.addAll(Doctor.examine(
                 new DoctorContext(config, data, status, ServerProcessInfo.pid(data), peers, Instant.now())));
+        if (found.stream()
+                .noneMatch(each -> each.level() == Level.FAIL && each.subject().equals("resources"))) {
+            config.map(ScriptVariables::refusals)
+                    .orElse(List.of())
+                    .forEach(why -> found.add(new Finding(Level.WARN, "packages", why, "")));
+        }
         return found;
     }
 

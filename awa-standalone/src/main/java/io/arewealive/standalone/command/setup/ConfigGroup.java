@@ -24,6 +24,7 @@ import io.arewealive.standalone.client.ServerOptions;
 import io.arewealive.standalone.client.ServersKeys;
 import io.arewealive.standalone.client.ServersUser;
 import io.arewealive.standalone.client.WriteCommand;
+import io.arewealive.standalone.command.failover.ScriptVariables;
 import io.arewealive.standalone.control.NoServerException;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.RecordJson;
@@ -140,6 +141,7 @@ public final class ConfigGroup extends Group {
                 ControlDirectory packages = ControlDirectory.check(config);
                 Stream.concat(config.warnings().stream(), packages.warnings().stream())
                         .forEach(warning -> shell.say("warning: " + warning));
+                ScriptVariables.refusals(config).forEach(why -> shell.say("warning: " + why));
                 if (!packages.errors().isEmpty()) {
                     throw new ConfigException(packages.errors());
                 }

@@ -125,6 +125,13 @@ public record ControlFile(
                                 + "= with a line break; end the line with a backslash, write \\\\n for a backslash and an n, or move the commands to a script");
             }
         }
+        if (List.of("true", ":", "/bin/true", "exit 0").contains(all.getOrDefault("stop", ""))) {
+            String flag = "/run/awa/" + packageName(file);
+            notices.add(file
+                    + " has a stop= that does nothing, so a status= that also passes on a standby blocks the package; in that case end start= with \"&& touch "
+                    + flag + "\", write stop=rm -f " + flag + ", and begin status= with \"test -e " + flag
+                    + " || exit 3;\"");
+        }
         repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and " + name + "="
                 + all.get(name) + " applies; keep one line"));
         return new ControlFile(all, doubts(file, all, parse(file, text, new TreeSet<>())), notices, resources);

@@ -69,6 +69,11 @@ public record ControlScript(String name, Path file, String node, Optional<Contro
     }
 
     @Override
+    public Optional<String> fenceWarning() {
+        return lines.isEmpty() ? ScriptText.fenceWarning(file) : Optional.empty();
+    }
+
+    @Override
     public String doubt(String word) {
         return lines.map(each -> each.doubts().get(word))
                 .map(text -> " (" + text + ")")

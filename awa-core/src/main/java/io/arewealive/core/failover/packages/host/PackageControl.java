@@ -6,6 +6,7 @@ import io.arewealive.core.process.NodeExec;
 import io.arewealive.exec.Execution;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Starts, stops and checks a package on this node. */
 public interface PackageControl {
@@ -39,6 +40,11 @@ public interface PackageControl {
     /** Describes how a command has ended, as the end of a sentence. */
     default String describe(String word, Execution execution) {
         return ExitDescriptions.describe(execution) + (execution.isDone() ? "" : doubt(word));
+    }
+
+    /** Returns why the command {@code fence} is expected to fail, with the remedy. It may read a file, but runs nothing. */
+    default Optional<String> fenceWarning() {
+        return Optional.empty();
     }
 
     /** Says what is wrong with a package that runs only in part. */

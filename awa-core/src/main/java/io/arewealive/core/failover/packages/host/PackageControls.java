@@ -46,9 +46,10 @@ public final class PackageControls {
      *
      * @param control empty if this node cannot or may not run it
      * @param defect why its control script cannot be used, if this node has one
+     * @param fenceWarning why its fence command is expected to fail, if that would be called
      */
-    public record Found(Optional<PackageControl> control, Optional<String> defect) {
-        public static final Found NOTHING = new Found(Optional.empty(), Optional.empty());
+    public record Found(Optional<PackageControl> control, Optional<String> defect, Optional<String> fenceWarning) {
+        public static final Found NOTHING = new Found(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public Found find(String name, PackageDefinition definition) {
@@ -69,12 +70,14 @@ public final class PackageControls {
                 refusal.map(why -> List.of("it cannot run on this node: " + why))
                         .orElse(script.map(ControlScript::warnings).orElse(List.of())));
         if (isMissing || refusal.isPresent()) {
-            return new Found(Optional.empty(), defect);
+            return new Found(Optional.empty(), defect, Optional.empty());
         }
         PackageControl control = script.<PackageControl>map(each ->
                         each.resources().isEmpty() ? each : new ResourceControl(each, definition, advisedLimits))
                 .orElseGet(() -> new AddressOnlyControl(name));
-        return new Found(Optional.of(control), Optional.empty());
+        boolean isFenceCalled = settings.fenceFile().isEmpty() && !definition.watchdog();
+        return new Found(
+                Optional.of(control), Optional.empty(), isFenceCalled ? control.fenceWarning() : Optional.empty());
     }
 
     /**

@@ -108,7 +108,9 @@ final class ProbeRules {
     void returned(PackageStep step, long number, CallResult result) {
         if (number == stopCall) {
             stopCall = 0;
-            stopFailure = result.problem().map(why -> "; " + why).orElse("");
+            stopFailure = result.problem()
+                    .map(why -> "; " + why)
+                    .orElse(", even after its stop command; status must report a stopped package on a standby");
             isStopDue = false;
             pause(step, Backoff.after(++stops, FIRST_RETRY, MAX_RETRY));
         } else if (number == probeCall) {
