@@ -1,6 +1,6 @@
 package io.arewealive.standalone.doctor;
 
-import io.arewealive.core.failover.agents.FenceAgent;
+import io.arewealive.core.failover.agents.FenceChain;
 import io.arewealive.core.failover.agents.FenceFile;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ToolPrograms;
@@ -57,7 +57,7 @@ final class FenceCheck {
 
     private static Finding check(DoctorContext context, FenceFile file, String node, NodeExec exec)
             throws InterruptedException {
-        Optional<FenceAgent> agent = file.find(node);
+        Optional<FenceChain> agent = file.find(node);
         if (agent.isEmpty()) {
             return Finding.warn(
                     SUBJECT,

@@ -1,5 +1,8 @@
 package io.arewealive.core.failover.agents;
 
+import io.arewealive.core.base.files.SmallFile;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,8 @@ record AgentLine(String agent, Map<String, String> parameters) {
     private static final Pattern PARAMETER =
             Pattern.compile("([A-Za-z_][\\w-]*)=(?:\"([^\"]*)\"|'([^']*)'|((?![\"'])\\S*))(?:\\s+|$)");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\uFFFD&&[^\\t]]");
+    private static final Pattern FILE = Pattern.compile("\\$\\{file:([^}]+)}");
+    private static final int MAX_VALUE_BYTES = 4_096;
     private static final Pattern SECRET = Pattern.compile("(?i)pass|secret|token|key|community");
 
     /** @throws IllegalArgumentException with the cause, which contains no value, because that may be a password */
@@ -45,6 +50,33 @@ record AgentLine(String agent, Map<String, String> parameters) {
             }
         }
         return new AgentLine(parts[0], Collections.unmodifiableMap(parameters));
+    }
+
+    /**
+     * Returns a copy in which each value <code>${file:PATH}</code> is replaced by the line in that file.
+     *
+     * @param origin the file to which paths are relative
+     * @throws IllegalArgumentException with the cause
+     */
+    AgentLine withFiles(Path origin) {
+        Map<String, String> values = new TreeMap<>(parameters);
+        values.replaceAll((name, value) -> {
+            Matcher reference = FILE.matcher(value);
+            return reference.matches() ? readValue(origin.resolveSibling(reference.group(1))) : value;
+        });
+        return new AgentLine(agent, Collections.unmodifiableMap(values));
+    }
+
+    /** The agent would take a second line for another parameter. */
+    private static String readValue(Path file) {
+        try {
+            return SmallFile.read(file, MAX_VALUE_BYTES)
+                    .map(bytes -> SmallFile.lenientText(bytes).replaceFirst("[\r\n]+\\z", ""))
+                    .filter(text -> !text.isEmpty() && !CONTROL.matcher(text).find())
+                    .orElseThrow(() -> new IllegalArgumentException(file + " must contain one short line in UTF-8"));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(file + " cannot be read; create it, or check its owner", e);
+        }
     }
 
     /** Returns a copy without these parameters. */

@@ -46,11 +46,15 @@ public final class FenceAgent {
         }
     }
 
+    String node() {
+        return node;
+    }
+
     private String action() {
         return line.parameters().getOrDefault(ACTION, "off").toLowerCase(Locale.ROOT);
     }
 
-    public Duration limit() {
+    Duration limit() {
         return Optional.ofNullable(line.parameters().get(LIMIT))
                 .map(Long::parseLong)
                 .map(Duration::ofSeconds)
@@ -58,7 +62,7 @@ public final class FenceAgent {
     }
 
     /** Fences the node, and returns why that has failed. */
-    public Optional<String> fence(NodeExec exec) throws InterruptedException {
+    Optional<String> fence(NodeExec exec) throws InterruptedException {
         return failure(call(exec, action()));
     }
 
@@ -67,7 +71,7 @@ public final class FenceAgent {
      *
      * @param isOnline whether the node is known to run. A device that says otherwise belongs to another host
      */
-    public Optional<String> check(NodeExec exec, BooleanSupplier isOnline) throws InterruptedException {
+    Optional<String> check(NodeExec exec, BooleanSupplier isOnline) throws InterruptedException {
         Execution status = call(exec, "status");
         Matcher ignored = IGNORED.matcher(status.err());
         if (ignored.find()) {

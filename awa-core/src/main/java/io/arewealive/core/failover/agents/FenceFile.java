@@ -12,24 +12,27 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * A file with a line {@code NODE = AGENT NAME=VALUE …} for each node. It is no properties file, because passwords contain backslashes.
+ * A file with a line {@code NODE = AGENT NAME=VALUE …} for each node, and {@code NODE/2 = …} for its next device.
+ * It is no properties file, because passwords contain backslashes.
  *
  * @param agents the valid lines, by the name of the node
  * @param errors why the file or one of its lines cannot be used. The other lines still apply
  */
-public record FenceFile(Path file, Map<String, FenceAgent> agents, List<String> errors) {
+public record FenceFile(Path file, Map<String, FenceChain> agents, List<String> errors) {
     /** The setting that names the file. */
     public static final String SETTING = "awa.packages.fence";
 
     private static final int MAX_BYTES = 256 * 1024;
-    private static final Pattern LINE = Pattern.compile("([\\w.-]+)\\s*=(.*)");
+    private static final Pattern LINE = Pattern.compile("([\\w.-]+)(?:/([1-9]))?\\s*=(.*)");
 
     public static FenceFile read(Path file) {
         try {
@@ -54,7 +57,7 @@ public record FenceFile(Path file, Map<String, FenceAgent> agents, List<String> 
 
     private static FenceFile parse(Path file, List<String> lines) {
         Map<String, FenceAgent> agents = new TreeMap<>();
-        Set<String> nodes = new HashSet<>();
+        Set<String> devices = new HashSet<>();
         List<String> errors = new ArrayList<>();
         for (int index = 0; index < lines.size(); index++) {
             String text = lines.get(index).strip();
@@ -65,21 +68,34 @@ public record FenceFile(Path file, Map<String, FenceAgent> agents, List<String> 
             Matcher line = LINE.matcher(text);
             if (!line.matches()) {
                 errors.add(place + "it names no node; write NODE = AGENT NAME=VALUE in one line");
-            } else if (!nodes.add(line.group(1))) {
-                agents.remove(line.group(1)); // one of the two would switch off another host
-                errors.add(place + "it is the second one for " + line.group(1) + "; keep one");
+                continue;
+            }
+            String device = line.group(1) + "/" + Objects.requireNonNullElse(line.group(2), "1");
+            if (!devices.add(device)) {
+                agents.remove(device); // one of the two would switch off another host
+                errors.add(place + "it is the second one for " + line.group(1)
+                        + "; keep one, or number its devices as in " + line.group(1) + "/2");
             } else {
                 try {
-                    agents.put(line.group(1), new FenceAgent(line.group(1), AgentLine.parse(line.group(2))));
+                    agents.put(
+                            device,
+                            new FenceAgent(
+                                    line.group(1),
+                                    AgentLine.parse(line.group(3)).withFiles(file)));
                 } catch (IllegalArgumentException e) {
                     errors.add(place + e.getMessage());
                 }
             }
         }
-        return new FenceFile(file, Collections.unmodifiableMap(agents), List.copyOf(errors));
+        Map<String, FenceChain> chains = agents.values().stream()
+                .collect(Collectors.groupingBy(
+                        FenceAgent::node,
+                        TreeMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), FenceChain::new)));
+        return new FenceFile(file, Collections.unmodifiableMap(chains), List.copyOf(errors));
     }
 
-    public Optional<FenceAgent> find(String node) {
+    public Optional<FenceChain> find(String node) {
         return Optional.ofNullable(agents.get(node));
     }
 

@@ -9,7 +9,9 @@ import io.arewealive.testkit.SavedAs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +32,8 @@ class FenceFileIT {
 
     private final ToolPrograms programs = new ToolPrograms(System::nanoTime, InstantSource.system());
 
+    private final List<String> skipped = new ArrayList<>();
+
     @AfterEach
     void close() {
         programs.close();
@@ -37,9 +42,9 @@ class FenceFileIT {
     @ParameterizedTest
     @EnumSource
     void passesParametersOnStandardInput(SavedAs form) throws Exception {
-        FenceAgent agent = agent(form, "{ echo $#; cat; } >\"$0.input\"", "password='a\\t \"b\" #ü' fence_timeout=90");
+        FenceChain agent = agent(form, "{ echo $#; cat; } >\"$0.input\"", "password='a\\t \"b\" #ü' fence_timeout=90");
 
-        assertEquals(Optional.empty(), agent.fence(programs.exec()));
+        assertEquals(Optional.empty(), agent.fence(programs.exec(), skipped::add));
         assertEquals(
                 List.of("0", "action=off", "nodename=db-1", "password=a\\t \"b\" #ü"),
                 Files.readAllLines(home.resolve("agent.input")));
@@ -57,7 +62,7 @@ class FenceFileIT {
     @Test
     void endsTheAgentAfterItsOwnLimit() throws Exception {
         String failure = agent(SavedAs.PLAIN, "sleep 600", "fence_timeout=1")
-                .fence(programs.exec())
+                .fence(programs.exec(), skipped::add)
                 .orElseThrow();
 
         assertTrue(failure.contains("timed out"), failure);
@@ -90,6 +95,9 @@ class FenceFileIT {
                 "db-1 = fence_x password=very hidden",
                 "password=hidden",
                 "hidden",
+                "db-1 = fence_x password=${file:missing}",
+                "db-1 = fence_x password=${file:fence.conf}",
+                "db-1 = fence_x\ndb-1/1 = fence_y",
                 "db-1 = fence_x\ndb-1 = fence_y"
             })
     void invalidLineAffectsOnlyItsNodeAndIsNotQuoted(String line) throws IOException {
@@ -100,7 +108,35 @@ class FenceFileIT {
         assertFalse(file.toString().contains("hidden"), file::toString);
     }
 
-    private FenceAgent agent(SavedAs form, String commands, String parameters) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"a, a, 0", "b, a b, 1", "none, a b c, 0"})
+    void triesTheDevicesInOrderUntilOneSucceeds(String working, String tried, int failedBefore) throws Exception {
+        FenceChain devices = agent(
+                SavedAs.PLAIN,
+                "eval \"$(cat)\"; echo $plug >>\"$0.$action\"; [ $plug = " + working + " ]",
+                "plug=a\ndb-1/3 = " + home.resolve("agent") + " plug=c\ndb-1/2 = " + home.resolve("agent") + " plug=b");
+
+        assertEquals(
+                working.equals("none"),
+                devices.fence(programs.exec(), skipped::add).isPresent());
+        assertEquals(tried, String.join(" ", Files.readAllLines(home.resolve("agent.off"))));
+        assertEquals(failedBefore, skipped.size());
+        assertTrue(devices.check(programs.exec(), () -> true).isPresent());
+        assertEquals(Duration.ofMinutes(3), devices.limit());
+    }
+
+    @Test
+    void readsThePasswordFromAFileAndHidesIt() throws Exception {
+        Files.writeString(home.resolve("ipmi"), "very hidden\n");
+
+        String failure = agent(SavedAs.PLAIN, "grep 'very hidden'; exit 1", "password=${file:ipmi}")
+                .fence(programs.exec(), skipped::add)
+                .orElseThrow();
+
+        assertTrue(failure.endsWith("password=***"), failure);
+    }
+
+    private FenceChain agent(SavedAs form, String commands, String parameters) throws IOException {
         Path program = Files.writeString(home.resolve("agent"), "#!/bin/sh\n" + commands + "\n");
         assertTrue(program.toFile().setExecutable(true));
         return FenceFile.read(

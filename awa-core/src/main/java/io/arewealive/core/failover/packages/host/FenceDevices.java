@@ -4,6 +4,7 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.agents.FenceAgent;
+import io.arewealive.core.failover.agents.FenceChain;
 import io.arewealive.core.failover.agents.FenceFile;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.ProblemAlerts;
@@ -31,7 +32,7 @@ public final class FenceDevices implements AutoCloseable {
     /** Also after a failure, because devices lock an account after frequent wrong passwords. */
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
 
-    private record Checked(FenceAgent agent, long nanos, Optional<String> failure) {}
+    private record Checked(FenceChain agent, long nanos, Optional<String> failure) {}
 
     private final Threads threads;
     private final NodeExec exec;
@@ -57,15 +58,23 @@ public final class FenceDevices implements AutoCloseable {
 
     /** Returns how long a fence of that node may take. */
     public Duration limit(String target) {
-        return file.find(target).map(FenceAgent::limit).orElse(FenceAgent.DEFAULT_LIMIT);
+        return file.find(target).map(FenceChain::limit).orElse(FenceAgent.DEFAULT_LIMIT);
     }
 
     public CallResult fence(String target) throws InterruptedException {
         FenceFile current = FenceFile.read(file.file());
-        Optional<FenceAgent> agent = current.find(target);
+        Optional<FenceChain> agent = current.find(target);
         LOG.info("node={} fences {}", threads.node(), target);
-        Optional<String> failure =
-                agent.isPresent() ? agent.get().fence(exec) : Optional.of(current.describeMissing(target));
+        Optional<String> failure = agent.isPresent()
+                ? agent.get()
+                        .fence(
+                                exec,
+                                why -> LOG.warn(
+                                        "node={} has fenced {} with another device, because {}",
+                                        threads.node(),
+                                        target,
+                                        why))
+                : Optional.of(current.describeMissing(target));
         return failure.map(why -> CallResult.failed("on " + threads.node() + ", " + why))
                 .orElse(CallResult.OK);
     }
@@ -96,7 +105,7 @@ public final class FenceDevices implements AutoCloseable {
                             ProblemCode.FENCE_UNAVAILABLE,
                             Severity.WARNING,
                             "fence of " + target,
-                            "its packages would be blocked, because it cannot be fenced from " + threads.node() + ": "
+                            "its packages may be blocked, because it cannot be fenced from " + threads.node() + ": "
                                     + why,
                             "correct " + file.file() + " or the device; the check is repeated within ten minutes")));
         }
@@ -115,7 +124,7 @@ public final class FenceDevices implements AutoCloseable {
     }
 
     private Optional<String> check(String target) throws InterruptedException {
-        Optional<FenceAgent> agent = file.find(target);
+        Optional<FenceChain> agent = file.find(target);
         if (agent.isEmpty()) {
             return Optional.of(file.describeMissing(target));
         }
