@@ -250,6 +250,8 @@ final class StatusAssembler {
 
     private ClusterStatus with(ClusterStatus status, List<Problem> added) {
         List<Problem> problems = new ArrayList<>(status.problems());
+        RecordSnapshot now = records.snapshot();
+        problems.replaceAll(each -> PackageProblems.explainFenced(each, now, status));
         problems.addAll(added);
 
         problems.sort(Comparator.comparing(Problem::severity).reversed());

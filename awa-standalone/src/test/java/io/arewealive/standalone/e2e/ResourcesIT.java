@@ -71,6 +71,12 @@ class ResourcesIT {
             assertEquals(List.of("db-3"), Files.readAllLines(home.resolve("fenced")));
             awaitText(viewer, "events", "has fenced db-3");
             assertFalse(agent.calls().contains("start mail"));
+            awaitText(viewer, "status", "AWA has switched its host off");
+
+            assertEquals(64, viewer.awa("package", "fence", "db-2").code());
+            assertEquals(1, viewer.awa("package", "fence", "db-9", "--force").code());
+            assertEquals(0, viewer.awa("package", "fence", "db-3", "--force").code());
+            assertEquals(List.of("db-3", "db-3"), Files.readAllLines(home.resolve("fenced")));
         }
     }
 

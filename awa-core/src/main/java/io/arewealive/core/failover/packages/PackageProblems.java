@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages;
 import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.failover.packages.records.PresenceRecords;
 import io.arewealive.core.failover.packages.rules.PackageMachine;
 import io.arewealive.core.failover.packages.rules.PackageSection;
 import io.arewealive.core.records.RecordSnapshot;
@@ -76,7 +77,7 @@ public final class PackageProblems {
     /** The node itself reports its defect without the records, which have it only while the package is stopped there. */
     private static Stream<Problem> unusableElsewhere(PackageView view) {
         return view.others()
-                .filter(each -> !view.isLost(each.node()))
+                .filter(each -> !view.isLost(each.node()) && !each.isFenced())
                 .flatMap(each -> each.defect().map(why -> unusable(view.name(), view.nameOf(each), why)).stream());
     }
 
@@ -96,6 +97,25 @@ public final class PackageProblems {
                 "package " + name,
                 why,
                 "correct the script on all hosts");
+    }
+
+    /** Replaces the remedy for an offline node that AWA itself has switched off. Returns any other problem unchanged. */
+    public static Problem explainFenced(Problem problem, RecordSnapshot records, ClusterStatus status) {
+        boolean isFenced = problem.code() == ProblemCode.NODE_OFFLINE
+                && status.nodes().stream()
+                        .filter(row -> row.name().equals(problem.subject()))
+                        .flatMap(row -> PackageRecords.names(records).stream()
+                                .map(name -> PresenceRecords.nameOf(name, row.id())))
+                        .flatMap(name -> records.find(PresenceRecords.PRESENCES, name).stream())
+                        .anyMatch(Presence::isFenced);
+        return isFenced
+                ? new Problem(
+                        problem.code(),
+                        problem.severity(),
+                        problem.subject(),
+                        problem.message(),
+                        "AWA has switched its host off to take over its packages; switch it on, and see its log for the cause")
+                : problem;
     }
 
     /** Reminds operators that the last {@code awa package move} still applies. */

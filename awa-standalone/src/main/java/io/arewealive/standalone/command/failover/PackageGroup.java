@@ -64,7 +64,8 @@ public final class PackageGroup extends Group {
                 new UnbindCommand(shell),
                 new BanCommand(shell),
                 new UnbanCommand(shell),
-                new ExplainCommand(shell));
+                new ExplainCommand(shell),
+                new FenceCommand(shell));
     }
 
     @Command(

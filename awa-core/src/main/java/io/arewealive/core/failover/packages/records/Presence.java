@@ -126,6 +126,11 @@ public record Presence(
         return isStray() || (run.isFrozen() && (state == State.STARTED || state == State.CHECKING));
     }
 
+    /** Returns whether a fence agent has switched the host off, and the node has not reported since. Nothing else gives this state a defect. */
+    public boolean isFenced() {
+        return state == State.PRESUMED && defect.isPresent();
+    }
+
     /** Returns a copy in another state, without a problem. */
     public Presence in(State other) {
         return new Presence(host, other, round, run);

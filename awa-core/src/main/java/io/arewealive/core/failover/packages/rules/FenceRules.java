@@ -194,7 +194,7 @@ final class FenceRules {
     private static Change succeeded(PackageStep step, Target done) {
         Presence presence = done.presence();
         if (!step.hasRealFence(presence)) {
-            return presumed(step.view(), presence, presence.run());
+            return presumed(step.view(), presence, presence.run(), false);
         }
         return step.otherPackages()
                 .filter(other -> done.others().getOrDefault(other.name(), -1L) == other.revisionOf(presence.node())
@@ -202,19 +202,20 @@ final class FenceRules {
                 .flatMap(other -> other
                         .presence(presence.node())
                         .filter(Presence::mayRun)
-                        .map(each -> presumed(other, each, each.run().unsupervised()))
+                        .map(each -> presumed(other, each, each.run().unsupervised(), done.byAgent()))
                         .stream())
                 .findFirst()
                 .orElseGet(() -> new Change(
                                 List.of(),
                                 List.of(new PresenceEvents(step.view(), presence.in(Presence.State.PRESUMED))
                                         .fenced(true)))
-                        .and(presumed(step.view(), presence, presence.run().unsupervised())));
+                        .and(presumed(step.view(), presence, presence.run().unsupervised(), done.byAgent())));
     }
 
-    private static Change presumed(PackageView view, Presence presence, Presence.Run run) {
+    private static Change presumed(PackageView view, Presence presence, Presence.Run run, boolean byAgent) {
         Change change = new PackageWrites(view)
-                .presence(new Presence(presence.host(), Presence.State.PRESUMED, presence.round(), run));
+                .presence(new Presence(presence.host(), Presence.State.PRESUMED, presence.round(), run)
+                        .withDefect(byAgent ? Optional.of("it was fenced") : Optional.empty()));
         return view.hasLease(presence) ? change.and(new Change(new KvWrite.Revoke(run.token()))) : change;
     }
 }
