@@ -60,7 +60,8 @@ final class ResourcesCheck {
 
     private static boolean usesWatchdog(ControlFile file) {
         String value = UsualForms.unquoted(file.properties().getOrDefault(PackageVariables.WATCHDOG, "no"));
-        return UsualForms.parseFlag(value.toLowerCase(Locale.ROOT)).orElse(false);
+        return UsualForms.parseFlag(value.toLowerCase(Locale.ROOT))
+                .orElse(value.equalsIgnoreCase(PackageVariables.FALLBACK));
     }
 
     /** Only the server opens the device, because that arms it. */

@@ -207,6 +207,34 @@ class HostGuardTest {
         assertTrue(cluster.alerts.toString().contains("has given that up"), cluster.alerts::toString);
     }
 
+    @ParameterizedTest
+    @CsvSource({"SUCCEED, 10", "FAIL, 55", "HANG, 55"})
+    void watchdogIsTheLastResortAfterTheAgents(SimHost.Behavior agent, int seconds) {
+        cluster = new SimCluster(1, SimCluster.Fence.AGENT);
+        cluster.define(Map.of("watchdog", "fallback", "stop_timeout", "40"));
+        cluster.run(15);
+        holder = cluster.running().get(0);
+        cluster.hosts.forEach(host -> host.behaviors.put(SimHost.Word.FENCE, agent));
+
+        holder.freeze(1_000);
+        cluster.run(seconds);
+
+        assertMoved();
+    }
+
+    @Test
+    void watchdogIsNoResortForARunThatBeganWithoutIt() {
+        begin(SimCluster.Fence.AGENT, 3);
+        cluster.define(Map.of("watchdog", "fallback"));
+        cluster.run(5);
+        cluster.hosts.forEach(host -> host.behaviors.put(SimHost.Word.FENCE, SimHost.Behavior.FAIL));
+
+        holder.freeze(1_000);
+        cluster.run(60);
+
+        assertEquals(PackageState.BLOCKED, cluster.shown().state());
+    }
+
     private void restartSwitch(boolean isInMaintenance, int secondsOfHolder) {
         begin(SimCluster.Fence.AGENT, 3);
         cluster.isInMaintenance = isInMaintenance;

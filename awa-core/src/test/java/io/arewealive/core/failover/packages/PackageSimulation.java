@@ -66,7 +66,9 @@ final class PackageSimulation {
                 "restarts",
                 Integer.toString(random.nextInt(2)),
                 "quorum_loss",
-                random.nextInt(4) == 0 && cluster.fence != SimCluster.Fence.WATCHDOG ? "freeze" : "stop"));
+                random.nextInt(4) == 0 && cluster.fence != SimCluster.Fence.WATCHDOG && !cluster.hasFallback
+                        ? "freeze"
+                        : "stop"));
     }
 
     private SimHost anyHost() {

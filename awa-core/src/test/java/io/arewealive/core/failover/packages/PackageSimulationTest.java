@@ -40,6 +40,15 @@ class PackageSimulationTest {
                 "too few hard cases: " + fences + " fences, " + overlaps + " overlaps");
     }
 
+    @Test
+    void keepsGuaranteesWithAWatchdogAfterTheAgents() {
+        for (long seed = 0; seed < Integer.getInteger("test.packages.seeds", Effort.of(8, 50)); seed++) {
+            var simulation = new PackageSimulation(seed, SimCluster.Fence.AGENT);
+            simulation.cluster.hasFallback = true;
+            assertDoesNotThrow(simulation::run, "seed " + seed);
+        }
+    }
+
     /** With this seed, a node is replaced between the confirmation of its fence and its call. */
     @Test
     void doesNotFenceANodeThatHasJustTakenOverTheName() {

@@ -79,6 +79,9 @@ final class SimCluster {
     long now;
     boolean isInMaintenance;
 
+    /** Whether the hosts have a watchdog in addition to their fence agents. */
+    boolean hasFallback;
+
     private final RecordCache records = new RecordCache();
     private final Map<Long, Long> leaseEnds = new TreeMap<>();
     private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
@@ -238,7 +241,7 @@ final class SimCluster {
         Map<String, String> all =
                 new TreeMap<>(Map.of("start_timeout", "3", "stop_timeout", "3", "timeout", "2", "pace", "2"));
         all.put("fence", fence == Fence.DECLARED ? "yes" : "no");
-        all.put("watchdog", fence == Fence.WATCHDOG ? "yes" : "no");
+        all.put("watchdog", hasFallback ? "fallback" : fence == Fence.WATCHDOG ? "yes" : "no");
         all.putAll(variables);
         return operate(operations -> operations.define(NAME, all));
     }

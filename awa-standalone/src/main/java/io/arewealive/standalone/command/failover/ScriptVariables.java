@@ -159,7 +159,8 @@ public final class ScriptVariables {
     private Optional<String> findWithFlags(String variable) {
         return find(variable).map(value -> {
             if (!FLAGS.contains(variable)
-                    || (variable.equals(PackageVariables.WATCHDOG) && !settings.isEmpty())
+                    || (variable.equals(PackageVariables.WATCHDOG)
+                            && (!settings.isEmpty() || value.equalsIgnoreCase(PackageVariables.FALLBACK)))
                     || UsualForms.parseFlag(value.toLowerCase(Locale.ROOT)).isPresent()) {
                 return value;
             }

@@ -21,6 +21,7 @@ import java.util.List;
  * @param freezes whether the package continues without a quorum, in which case no other node takes over
  * @param fences whether the control script can ensure that another node does not run the package
  * @param watchdog whether a host resets itself if it does not stop the package in time
+ * @param agentsFirst whether the watchdog is only the last resort after the fence agents
  * @param ignoresLink whether the package stays on a node whose network interface for an address has no link
  */
 public record PackageDefinition(
@@ -38,6 +39,7 @@ public record PackageDefinition(
         boolean freezes,
         boolean fences,
         boolean watchdog,
+        boolean agentsFirst,
         boolean ignoresLink) {
 
     /** The defaults for control scripts. */
@@ -53,6 +55,7 @@ public record PackageDefinition(
             true,
             List.of(),
             PlacementConstraints.NONE,
+            false,
             false,
             false,
             false,
@@ -89,6 +92,7 @@ public record PackageDefinition(
                 freezes,
                 fences,
                 watchdog,
+                agentsFirst,
                 ignoresLink);
     }
 
@@ -108,6 +112,7 @@ public record PackageDefinition(
                 freezes,
                 fences,
                 watchdog,
+                agentsFirst,
                 ignores);
     }
 
@@ -128,6 +133,7 @@ public record PackageDefinition(
                 freezes,
                 fences,
                 watchdog,
+                agentsFirst,
                 ignoresLink);
     }
 
@@ -149,6 +155,7 @@ public record PackageDefinition(
                 false,
                 nodes,
                 PlacementConstraints.NONE,
+                false,
                 false,
                 false,
                 false,

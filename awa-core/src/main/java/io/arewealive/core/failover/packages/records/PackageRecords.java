@@ -46,6 +46,7 @@ public final class PackageRecords {
                             .put("quorumLoss", definition.freezes() ? FREEZE : "stop")
                             .put("fence", definition.fences())
                             .putIfSet("watchdog", definition.watchdog())
+                            .putIfSet("agentsFirst", definition.agentsFirst())
                             .putIfSet("ignoreLink", definition.ignoresLink()),
                     PackageRecords::definition)
             .named("plan");
@@ -110,6 +111,7 @@ public final class PackageRecords {
                 fields.text("quorumLoss", "").equals(FREEZE),
                 fields.flag("fence", false),
                 fields.flag("watchdog", false),
+                fields.flag("agentsFirst", false),
                 fields.flag("ignoreLink", false));
     }
 

@@ -24,6 +24,9 @@ public final class PackageVariables {
     /** The variable that asks for the watchdog. */
     public static final String WATCHDOG = "watchdog";
 
+    /** The value of {@link #WATCHDOG} with which the fence agents are tried first. */
+    public static final String FALLBACK = "fallback";
+
     /** The variable that declares a fence. */
     public static final String FENCE = "fence";
 
@@ -73,6 +76,7 @@ public final class PackageVariables {
     /** Returns the definition of a package with a control script. */
     public PackageDefinition definition() {
         PackageDefinition defaults = PackageDefinition.DEFAULT;
+        boolean isFallback = find(WATCHDOG).filter(FALLBACK::equalsIgnoreCase).isPresent();
         return new PackageDefinition(
                 time("start_timeout", defaults.start()),
                 time("stop_timeout", defaults.stop()),
@@ -88,7 +92,8 @@ public final class PackageVariables {
                 constraints(),
                 freezesOnQuorumLoss(),
                 flag(FENCE, false),
-                watchdog(),
+                watchdog(isFallback),
+                isFallback,
                 ignoresLink());
     }
 
@@ -100,8 +105,8 @@ public final class PackageVariables {
         return ignores;
     }
 
-    private boolean watchdog() {
-        if (!flag(WATCHDOG, false)) {
+    private boolean watchdog(boolean isFallback) {
+        if (!isFallback && !flag(WATCHDOG, false)) {
             values.remove(WATCHDOG); // earlier servers do not know it
             return false;
         }

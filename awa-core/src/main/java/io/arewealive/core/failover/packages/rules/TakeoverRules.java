@@ -31,9 +31,22 @@ final class TakeoverRules {
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     /** Waiting times begin again when any of this changes. */
-    private record Situation(long revision, long token, boolean hasLease, boolean isLost) {}
+    private record Situation(long revision, long token, boolean hasLease, boolean isLost) {
+        Situation at(long other) {
+            return new Situation(other, token, hasLease, isLost);
+        }
+    }
 
-    private record Wait(Situation situation, long sinceNanos) {}
+    /** @param runSinceNanos like {@code sinceNanos}, but a failed fence does not begin it again */
+    private record Wait(Situation situation, int failedFences, long sinceNanos, long runSinceNanos) {
+        Wait next(Situation now, int failures, long nanos) {
+            if (now.equals(situation)) {
+                return this;
+            }
+            boolean isFailedFence = failures > failedFences && now.equals(situation.at(now.revision()));
+            return new Wait(now, failures, nanos, isFailedFence ? runSinceNanos : nanos);
+        }
+    }
 
     private final FenceRules fences;
     private final RejoinGrace rejoin = new RejoinGrace();
@@ -63,12 +76,11 @@ final class TakeoverRules {
                     presence.map(each -> each.run().token()).orElse(0L),
                     presence.filter(view::hasLease).isPresent(),
                     view.isLost(node));
-            Wait former = waits.get(node);
+            int failures = presence.map(Presence::failedFences).orElse(0);
             now.put(
                     node,
-                    former != null && former.situation().equals(situation)
-                            ? former
-                            : new Wait(situation, step.nanos()));
+                    waits.getOrDefault(node, new Wait(situation, failures, step.nanos(), step.nanos()))
+                            .next(situation, failures, step.nanos()));
         }
         waits = now;
     }
@@ -176,8 +188,14 @@ final class TakeoverRules {
     private Optional<Proposal> takeOver(PackageStep step, Presence presence, Duration delay) {
         HostGuard guard = presence.run().guard();
         if (guard.byWatchdog() || (!presence.outlastsNode() && !hasFence(step, presence))) {
-            return step.isHolder() && hasWaited(step, presence.node(), delay.plus(guard.resetTime()))
-                    ? Optional.of(presume(step, presence.in(State.PRESUMED)))
+            Wait wait = waits.get(presence.node());
+            if (step.isHolder()
+                    && wait != null
+                    && step.hasElapsed(wait.runSinceNanos(), delay.plus(guard.resetTime()))) {
+                return Optional.of(presume(step, presence.in(State.PRESUMED)));
+            }
+            return guard.byAgent() && canFence(step, presence)
+                    ? fence(step, presence, fenceDelay(step, presence, delay))
                     : Optional.empty();
         }
         if (canFence(step, presence)) {
