@@ -50,13 +50,23 @@ class ResourcesIT {
                     init(viewer, "mail", agent.resources("mail") + "watchdog = yes\n")
                             .code());
             awaitText(viewer, "status", "db-2 does not start it: the watchdog");
-            assertEquals(0, init(viewer, "db", agent.resources("disk", "db")).code());
+            for (String action : List.of("start", "stop")) {
+                agent.on("disk", action, "echo INFO: $1 with $OCF_RESKEY_password >&2");
+            }
+            assertEquals(
+                    0,
+                    init(viewer, "db", agent.resources("disk password=hidden", "db"))
+                            .code());
             assertEquals(0, viewer.awa("package", "move", "db", "db-2").code());
 
             write("db", agent.resources("other", "db"));
             assertEquals(0, viewer.awa("package", "move", "db", "db-3").code());
             assertTrue(
                     agent.runs("other", "db-3") && !agent.runs("disk", "db-2"), "a run is stopped as it was started");
+            await().atMost(Duration.ofMinutes(1))
+                    .until(
+                            servers.box(2)::log,
+                            log -> log.contains("db: INFO: start with ***") && log.contains("db: INFO: stop with ***"));
 
             assertEquals(0, init(viewer, "web", agent.resources("web")).code());
             assertEquals(0, viewer.awa("package", "move", "web", "db-3").code());

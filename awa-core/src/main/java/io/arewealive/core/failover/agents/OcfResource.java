@@ -11,10 +11,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -27,6 +29,8 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
         implements Resource {
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(20);
     private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
+    private static final Set<String> OF_PACEMAKER = Set.of(
+            "attribute", "drbd", "ethmonitor", "galera", "pgsqlms", "ping", "pingd", "rabbitmq-cluster", "Stateful");
     private static final int MAX_METADATA_BYTES = 512 * 1024;
 
     /** Services expect the surroundings that an init system gives them, and must not report to systemd in the name of the server. */
@@ -67,6 +71,12 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
         return line.without(List.of(CHECK_LEVEL)).parameters();
     }
 
+    /** The metadata does not say this, and many agents call these programs only for options that are rarely used. */
+    private boolean needsPacemaker() {
+        return OF_PACEMAKER.contains(String.valueOf(program.getFileName()))
+                || !line.parameters().getOrDefault("rep_mode", "none").matches("none|slave|");
+    }
+
     private Map<String, String> environment() {
         return new TreeMap<>(Map.of(
                 "OCF_ROOT",
@@ -104,17 +114,23 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
             if (!asked.isDone()) {
                 throw new IOException(program + " meta-data " + ExitDescriptions.describe(asked));
             }
-            return AgentMetadata.parse(SmallFile.read(file, MAX_METADATA_BYTES)
+            Inspection found = AgentMetadata.parse(SmallFile.read(file, MAX_METADATA_BYTES)
                             .orElseThrow(() ->
                                     new IOException("its metadata is longer than " + MAX_METADATA_BYTES + " bytes")))
                     .inspect(parameters());
+            List<String> warnings = new ArrayList<>(found.warnings());
+            if (needsPacemaker()) {
+                warnings.add(
+                        "it needs the programs of Pacemaker, so it does not work here; use another agent or a systemd unit");
+            }
+            return new Inspection(found.limits(), found.errors(), warnings);
         } finally {
             Files.deleteIfExists(file);
         }
     }
 
     @Override
-    public String reason(String output) {
-        return Resource.super.reason(line.withoutSecrets(output));
+    public String withoutSecrets(String output) {
+        return line.withoutSecrets(output);
     }
 }

@@ -57,8 +57,14 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
      */
     Inspection inspect(NodeExec exec) throws IOException, InterruptedException;
 
+    /** Removes the passwords of this resource from output. */
+    default String withoutSecrets(String output) {
+        return output;
+    }
+
     /** Returns a colon and the cause that the output of a call names; an empty text if there is none. */
-    default String reason(String output) {
+    default String reason(String printed) {
+        String output = withoutSecrets(printed);
         return ExitDescriptions.lastLine(output.lines()
                 .filter(line -> line.startsWith(REASON_PREFIX))
                 .map(line -> line.substring(REASON_PREFIX.length()))

@@ -164,6 +164,7 @@ final class PackageRun {
             StopSupervisor supervisor = supervisors.last();
             try {
                 int code = supervisor.stop(token.number(), limit);
+                control.log(supervisor.output(token.number()));
                 return code == 0
                         ? end()
                         : CallResult.failed("it cannot be stopped (exit code " + code + ")" + stopDetails(supervisor));

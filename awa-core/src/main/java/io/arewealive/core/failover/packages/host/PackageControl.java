@@ -58,6 +58,9 @@ public interface PackageControl {
         return ExitDescriptions.lastLine(output) + (doubt.isEmpty() ? doubt("status") : doubt);
     }
 
+    /** Logs the output of a start or a stop. Only resources do that, because their passwords are known and can be removed. */
+    default void log(String output) {}
+
     /** Returns the resources, in the order in which they start; none if the package has commands instead. */
     default List<Resource> resources() {
         return List.of();

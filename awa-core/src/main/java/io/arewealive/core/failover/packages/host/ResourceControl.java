@@ -33,6 +33,7 @@ record ResourceControl(
     private static final AsyncLogger LOG = AsyncLogger.of(ResourceControl.class);
     private static final long FAILED = 4;
     private static final long NO_PROGRAM = 127;
+    private static final int MAX_LOG_LINES = 200;
 
     private static final Duration STOP_RESERVE = Duration.ofSeconds(5);
 
@@ -80,6 +81,18 @@ record ResourceControl(
     @Override
     public String describeDegraded(Execution status) {
         return status.err();
+    }
+
+    @Override
+    public void log(String output) {
+        String text = output;
+        for (Resource resource : resources()) {
+            text = resource.withoutSecrets(text);
+        }
+        text.lines()
+                .filter(line -> !line.isBlank())
+                .limit(MAX_LOG_LINES)
+                .forEach(line -> LOG.info("node={} package {}: {}", script.node(), name(), line));
     }
 
     /** A limit in the file replaces the advice of the agents, and that of a resource comes first. */
@@ -223,6 +236,7 @@ record ResourceControl(
 
         Execution stop() throws InterruptedException {
             Execution stopped = shell(stopLine(run), left, false);
+            log(stopped.out());
             return stopped.isDone() ? stopped : result(FAILED, "failed" + describeStop(stopped.out()));
         }
 
@@ -285,6 +299,9 @@ record ResourceControl(
                     call.limit(),
                     action == ResourceAction.START);
             left = left.minus(execution.took());
+            if (action != ResourceAction.MONITOR) {
+                log(execution.out() + "\n" + execution.err());
+            }
             return execution;
         }
 

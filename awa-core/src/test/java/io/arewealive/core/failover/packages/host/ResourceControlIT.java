@@ -234,6 +234,17 @@ class ResourceControlIT {
     }
 
     @Test
+    void inspectionWarnsOfAgentsThatNeedPacemaker() throws Exception {
+        use(agent.resources("db rep_mode=sync", "db rep_mode=none") + "resource_3 = "
+                + Files.createSymbolicLink(home.resolve("ethmonitor"), home.resolve("agent")) + " name=a\n");
+
+        assertLinesMatch(
+                List.of("resource_1 .*Pacemaker.*", "resource_3 .*Pacemaker.*"),
+                Resources.inspect(control.resources(), Map.of(), programs.exec())
+                        .warnings());
+    }
+
+    @Test
     void namesTheResourceThatHangs() throws Exception {
         agent.on("disk", "start", "sleep 600");
 
