@@ -55,6 +55,7 @@ final class StatusAssembler {
     private final RemedyStyle style;
     private final ReplicatedRecords records;
     private final ServiceSection services;
+    private final VacantLeaderships vacancies;
     private final Supplier<Instant> wall;
     private final HeapCheck heap = HeapCheck.ofProcess();
     private final Map<String, List<Problem>> byInterface = new ConcurrentHashMap<>();
@@ -86,6 +87,7 @@ final class StatusAssembler {
         this.records = records;
         this.threads = threads;
         this.wall = wall;
+        this.vacancies = new VacantLeaderships(threads::nowNanos);
         this.services = new ServiceSection(wall);
     }
 
@@ -212,7 +214,12 @@ final class StatusAssembler {
             lastLeaderships = known;
         }
         List<LeadershipStatus> leaderships = known.rows();
-        added.addAll(VacantLeaderships.problems(status, leaderships, PackageSection::isOfPackage, wording(status)));
+        added.addAll(vacancies.problems(
+                status,
+                leaderships,
+                PackageSection::isOfPackage,
+                name -> LeaderTaskProblems.hasFailed(name, now),
+                wording(status)));
         added.addAll(LeaderTaskProblems.of(now, status, PackageSection::isOfPackage, wording(status)));
         return leaderships;
     }

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.failover.rules.Candidate;
+import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.remedy.Remedies;
@@ -57,6 +58,16 @@ public final class LeaderTaskProblems {
             }
         }
         return problems;
+    }
+
+    /** Returns whether a candidate reports that the task of this leadership has failed. */
+    public static boolean hasFailed(String name, RecordSnapshot records) {
+        return LeadershipStates.of(records)
+                .leaderships()
+                .getOrDefault(name, ClusterSnapshot.LeadershipState.UNKNOWN)
+                .candidates()
+                .stream()
+                .anyMatch(each -> !each.shownFailure().isEmpty());
     }
 
     /** Returns the problem of a task that has outlasted its lease, which only its own node knows. */

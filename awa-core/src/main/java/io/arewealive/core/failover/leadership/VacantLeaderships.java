@@ -9,33 +9,55 @@ import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Reports leaderships that have candidates but no leader, or whose leader cannot be determined. */
+/** Reports leaderships that have candidates but no leader, or whose leader cannot be determined. Thread-safe. */
 public final class VacantLeaderships {
 
-    private VacantLeaderships() {}
+    /** An election that takes this long is stuck. */
+    private static final Duration MAX_VACANCY = Duration.ofSeconds(30);
+
+    private final LongSupplier nanos;
+
+    /** When a status first showed each current vacancy. */
+    private final Map<String, Long> sinceNanos = new HashMap<>();
+
+    public VacantLeaderships(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
 
     /**
      * Returns the problems to report to operators; none without a quorum, which is reported as a problem of its own.
      *
      * @param isReportedElsewhere whether the vacancy of a leadership is already reported by another problem
+     * @param hasFailedTask whether the failure of its task explains the vacancy
      */
-    public static List<Problem> problems(
+    public synchronized List<Problem> problems(
             ClusterStatus status,
             List<LeadershipStatus> leaderships,
             Predicate<String> isReportedElsewhere,
+            Predicate<String> hasFailedTask,
             Wording wording) {
-        return leaderships.stream()
+        List<LeadershipStatus> vacant = leaderships.stream()
                 .filter(each -> status.quorum() && each.leader().isEmpty())
+                .toList();
+        sinceNanos
+                .keySet()
+                .retainAll(vacant.stream().map(LeadershipStatus::name).collect(Collectors.toSet()));
+        return vacant.stream()
                 .flatMap(each -> each
                         .problem()
                         .map(reason -> unreadable(each.name(), reason, wording))
                         .or(() -> isReportedElsewhere.test(each.name())
                                 ? Optional.empty()
-                                : vacant(status, each, wording))
+                                : vacant(status, each, hasFailedTask.test(each.name()), wording))
                         .stream())
                 .toList();
     }
@@ -51,7 +73,8 @@ public final class VacantLeaderships {
     }
 
     /** Candidates that were deleted from the node table do not count, because they do not return. */
-    private static Optional<Problem> vacant(ClusterStatus status, LeadershipStatus leadership, Wording wording) {
+    private Optional<Problem> vacant(
+            ClusterStatus status, LeadershipStatus leadership, boolean isExplained, Wording wording) {
         List<NodeStatus> candidates = status.nodes().stream()
                 .filter(node -> leadership.candidates().contains(node.name()))
                 .toList();
@@ -59,6 +82,21 @@ public final class VacantLeaderships {
             return Optional.empty();
         }
         String look = wording.name(Remedies.showLeadership(leadership.name()));
+        boolean isElectable = candidates.stream()
+                .anyMatch(node ->
+                        node.state() == NodeState.ONLINE && node.maintenance().isEmpty());
+        long now = nanos.getAsLong();
+        if (!isElectable || isExplained) {
+            sinceNanos.remove(leadership.name());
+        } else if (now - sinceNanos.computeIfAbsent(leadership.name(), name -> now) >= MAX_VACANCY.toNanos()) {
+            return Optional.of(new Problem(
+                    ProblemCode.LEADERSHIP_VACANT,
+                    Severity.WARNING,
+                    subject(leadership.name()),
+                    "it has had no leader for more than " + MAX_VACANCY.toSeconds()
+                            + " s, although a candidate is online",
+                    "see the logs of its candidates, and: " + look));
+        }
         boolean passes = candidates.stream()
                 .anyMatch(node ->
                         node.state() == NodeState.ONLINE || node.maintenance().isPresent());

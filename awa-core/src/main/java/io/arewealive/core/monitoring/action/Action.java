@@ -41,6 +41,11 @@ public record Action(
         return is(ActionState.FAILED) || is(ActionState.UNKNOWN);
     }
 
+    /** Returns whether an earlier attempt has failed to make its target run, which is therefore down for no planned reason. */
+    public boolean isRepeatedStart() {
+        return progress.attempt() > 1 && (order.type() == ActionType.START || order.type() == ActionType.RESTART);
+    }
+
     /** Returns whether it is a promote that has begun. Even a failed attempt may have made its service a master. */
     boolean mayHavePromoted() {
         return order.type() == ActionType.PROMOTE && progress.assignment().isPresent();

@@ -33,6 +33,7 @@ public final class AlertSuppression {
                 .map(rest ->
                         "in maintenance until " + rest.until() + (rest.reason().isEmpty() ? "" : ": " + rest.reason()))
                 .or(() -> runningAction(key, snapshot)
+                        .filter(action -> !action.isRepeatedStart())
                         .map(action -> "action " + action.id() + " is running: "
                                 + action.order().text()))
                 .or(() -> desired.stopped() ? Optional.of("it was stopped by an action") : Optional.empty())

@@ -52,7 +52,7 @@ public final class ServiceProblems {
                 .forEach(service -> problems.add(problem(
                         ProblemCode.SERVICE_DOWN,
                         "service " + service.name(),
-                        service.code(),
+                        judged(service.code(), service.previous(), service.cause()),
                         service.problem(),
                         service.cause(),
                         service.node()
@@ -65,7 +65,7 @@ public final class ServiceProblems {
                 .forEach(instance -> problems.add(problem(
                         ProblemCode.MACHINE_DOWN,
                         "instance " + instance.name(),
-                        instance.code(),
+                        judged(instance.code(), instance.previous(), instance.cause()),
                         instance.problem(),
                         instance.cause(),
                         instance.node()
@@ -89,6 +89,13 @@ public final class ServiceProblems {
                 .limit(MAX_PROBLEMS)
                 .forEach(action -> listed.add(stuckAction(action, wording)));
         return listed;
+    }
+
+    /** A start that is repeated is no cause, and must not hide the failure that the probe has found. */
+    private static StateCode judged(StateCode shown, Optional<StateCode> probed, Optional<String> cause) {
+        return shown == StateCode.STARTING && cause.isEmpty()
+                ? probed.filter(code -> code != StateCode.RUNNING).orElse(shown)
+                : shown;
     }
 
     private static String remedy(CheckStatus check, Wording wording) {

@@ -51,6 +51,8 @@ class LostInstancesTest {
         "a scale-out long before, +1 +2 70s +3 70s !1, instance-lost n1",
         "a replacement of the only one, +1 !1 +2, ''",
         "one replacement for all, +1 +2 70s !12 +3 20s, instance-lost n2",
+        "one replacement for two young ones, +1 +2 !12 +3 20s, instance-lost n2",
+        "three with one host and all replaced, +1 +2 +3 +4 70s !234 +567, ''",
         "nine minutes later, +1 +2 !2 540s, instance-lost n2",
         "ten minutes later, +1 +2 !2 600s, ''",
         "a scale-down, +1 +2 +3 -12, ''",

@@ -37,6 +37,9 @@ class LeadershipViewTest {
 
     private final KvState store = new KvState();
 
+    private long nanos;
+    private final VacantLeaderships vacancies = new VacantLeaderships(() -> nanos);
+
     @BeforeEach
     void electOneOfTwoCandidates() {
         addCandidate("db-2");
@@ -108,12 +111,28 @@ class LeadershipViewTest {
         assertEquals(List.of(), problems(true), "the candidates are deleted from the node table");
         assertEquals(
                 List.of(),
-                VacantLeaderships.problems(
+                vacancies.problems(
                         statusWith(true, NodeState.OFFLINE),
                         LeadershipView.of(RecordSnapshot.of(store), true).leaderships(),
                         "report"::equals,
+                        name -> false,
                         Wording.COMMANDS),
                 "another problem already reports it");
+    }
+
+    @Test
+    void vacancyWithOnlineCandidatesBecomesAWarningWhenItLasts() {
+        write(new KvWrite.Unset("awa/leadership/report"));
+        assertEquals(Severity.INFO, problems(true, NodeState.ONLINE).get(0).severity());
+
+        nanos += Duration.ofMinutes(1).toNanos();
+        assertEquals(Severity.WARNING, problems(true, NodeState.ONLINE).get(0).severity());
+
+        assertEquals(List.of(), problems(false, NodeState.ONLINE));
+        assertEquals(
+                Severity.INFO,
+                problems(true, NodeState.ONLINE).get(0).severity(),
+                "the time counts from the return of the quorum");
     }
 
     @Test
@@ -134,9 +153,10 @@ class LeadershipViewTest {
 
     /** Returns the problems if db-1, db-2 … are in these states. */
     private List<Problem> problems(boolean quorum, NodeState... states) {
-        return VacantLeaderships.problems(
+        return vacancies.problems(
                 statusWith(quorum, states),
                 LeadershipView.of(RecordSnapshot.of(store), quorum).leaderships(),
+                name -> false,
                 name -> false,
                 Wording.COMMANDS);
     }

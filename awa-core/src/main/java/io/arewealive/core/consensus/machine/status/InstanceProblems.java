@@ -88,8 +88,8 @@ final class InstanceProblems {
                 ProblemCode.INSTANCES_CRASHING,
                 Severity.WARNING,
                 SUBJECT,
-                crashes.size() + " have ended without leaving since " + timeOf(crashes.get(0)) + ", most recently "
-                        + last.name() + ": " + last.reason(),
+                "they have ended without leaving " + crashes.size() + " times since " + timeOf(crashes.get(0))
+                        + ", most recently " + last.name() + ": " + last.reason(),
                 "see their logs and memory limits, and close AWA when an instance stops; " + endOfWarning());
     }
 

@@ -26,6 +26,10 @@ final class LostInstances {
     /** How long before a departure its replacement may have joined. Instances that join within this time are peers, and do not replace each other. */
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 
+    /** Losses within this time have one cause, such as their host. */
+    private static final Duration TOGETHER = Duration.ofSeconds(10);
+
+    private final Map<NodeId, Instant> departed = new HashMap<>();
     private final Map<NodeId, Instant> joined = new HashMap<>();
     private final List<Turnover> spare = new ArrayList<>();
     private final Deque<Turnover> stopped = new ArrayDeque<>();
@@ -34,6 +38,9 @@ final class LostInstances {
 
     /** @param dismissed the number of the event up to which a loss counts as a clean stop */
     LostInstances(List<Turnover> history, long dismissed) {
+        history.stream()
+                .filter(each -> each.kind() == Turnover.Kind.LOST)
+                .forEach(each -> departed.put(each.node(), each.time()));
         for (Turnover each : history) {
             if (each.kind() == Turnover.Kind.JOINED) {
                 arrive(each);
@@ -48,7 +55,7 @@ final class LostInstances {
         return lost.stream().filter(each -> isRecent(each, now)).toList();
     }
 
-    /** Returns the current series of crashes, oldest first. It ends when there has been none for {@link #SHOWN}. */
+    /** Returns the current series of crashes, oldest first, with one of those that happened together. It ends when there has been none for {@link #SHOWN}. */
     List<Turnover> crashes(Instant now) {
         return isCrashing(now) ? List.copyOf(crashes) : List.of();
     }
@@ -74,8 +81,8 @@ final class LostInstances {
             return;
         }
         boolean isTimeKnown = OfflineReason.of(departure.reason()) != OfflineReason.NOT_HEARD;
-        Optional<Turnover> replacement =
-                takeReplacement(departure, each -> !isTimeKnown || !isPeer(each, departure), lost);
+        Optional<Turnover> replacement = takeReplacement(
+                departure, each -> isTimeKnown ? !isPeer(each, departure) : !isLostWith(each, departure), lost);
         // A deployment starts the new instance first, and may then kill the former one.
         boolean isDeployment = isTimeKnown
                 && replacement
@@ -85,7 +92,9 @@ final class LostInstances {
             if (!isCrashing(departure.time())) {
                 crashes.clear();
             }
-            crashes.add(departure);
+            if (crashes.isEmpty() || !areTogether(crashes.getLast().time(), departure.time())) {
+                crashes.add(departure);
+            }
         }
     }
 
@@ -102,6 +111,14 @@ final class LostInstances {
     private boolean isPeer(Turnover arrival, Turnover departure) {
         return arrival.time().isBefore(departure.time())
                 && arrival.time().isBefore(joinOf(departure).plus(OVERLAP));
+    }
+
+    private boolean isLostWith(Turnover arrival, Turnover departure) {
+        return areTogether(departed.getOrDefault(arrival.node(), Instant.EPOCH), departure.time());
+    }
+
+    private static boolean areTogether(Instant one, Instant other) {
+        return Duration.between(one, other).abs().compareTo(TOGETHER) < 0;
     }
 
     private Instant joinOf(Turnover departure) {
