@@ -102,7 +102,10 @@ final class DatabaseDrills {
         write(former.get(0), "last");
         long token = lastToken(former.get(0));
         simulation.faults.retire(former, isClean);
-        if (isEphemeral && former.get(0).epoch.equals(Epoch.FIRST) && simulation.random.nextInt(4) == 0) {
+        if (isEphemeral
+                && !simulation.plan.work().contains(Plan.Work.PACKAGES)
+                && former.get(0).epoch.equals(Epoch.FIRST)
+                && simulation.random.nextInt(4) == 0) {
             begin("restore without any instance");
             database.restoreBackup();
             database.hasLostCommits = true;

@@ -27,6 +27,7 @@ final class Faults {
         STOP,
         PAUSE,
         RESIGN,
+        BAD_ANSWERS,
         CUT,
         CUT_ONE_WAY,
         PARTITION,
@@ -77,6 +78,8 @@ final class Faults {
         });
         for (int left = random.nextInt(1, 16); left > 0; left--) {
             cluster.run(Duration.ofMillis(random.nextInt(2 * simulation.plan.faultMillis())));
+            simulation.clients.burst();
+            cluster.run(Duration.ofMillis(random.nextInt(40)));
             injectOne();
         }
         cluster.run(Duration.ofMillis(random.nextInt(4_000)));
@@ -121,6 +124,7 @@ final class Faults {
             case STOP -> stop(host, nanos);
             case PAUSE -> pause(host, nanos);
             case RESIGN -> simulation.process(host).work.resign();
+            case BAD_ANSWERS -> group.forEach(each -> spoilAnswers(simulation.process(each), nanos + 3 * SECOND));
             case CUT -> cut(List.of(host), group, true, nanos);
             case CUT_ONE_WAY -> cut(List.of(host), Plan.any(random, group, running), false, nanos);
             case PARTITION -> cut(group, running, true, nanos);
@@ -185,7 +189,7 @@ final class Faults {
 
     /** A process that does not stop in time is killed. */
     private void stop(SimHost host, long downNanos) {
-        SimProcess process = simulation.process(host);
+        NodeProcess process = simulation.process(host);
         Runnable exit = () -> {
             if (process.isRunning()) {
                 restart(host, false, downNanos);
@@ -225,6 +229,11 @@ final class Faults {
         }
         cluster.runUntil(
                 Duration.ofSeconds(7), "the stops", () -> hosts.stream().noneMatch(SimHost::isUp));
+    }
+
+    private void spoilAnswers(SimProcess process, long nanos) {
+        process.answers = Plan.any(random, SimProcess.Answers.values());
+        repairAfter(nanos, () -> process.answers = SimProcess.Answers.NORMAL);
     }
 
     private void pause(SimHost host, long nanos) {
@@ -300,7 +309,7 @@ final class Faults {
         simulation.trace.reached("database restored", hasRestored);
         cluster.database.ifPresent(each -> each.hasLostCommits |= each.head().isPresent());
         hasLostEpoch |=
-                cluster.mayHaveDiverged() && !simulation.plan.reliesOnDatabase(); // majorities never ask the database
+                cluster.hasLostCommits() && !simulation.plan.reliesOnDatabase(); // majorities never ask the database
 
         hasLostEpoch |= cluster.database.filter(SimStorage::restoreBackup).isPresent();
         hasLostRecord |= cluster.witness

@@ -15,6 +15,7 @@ import io.arewealive.kv.Operator;
 import io.arewealive.kv.Reading;
 import io.arewealive.testkit.History;
 import io.arewealive.testkit.Linearizability;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -71,6 +72,19 @@ final class KeyClients {
                             host,
                             false);
                 });
+    }
+
+    /** Writes more at once than fits into a batch, so that disks, followers and the database have a backlog. */
+    void burst() {
+        if (simulation.plan.work().contains(Plan.Work.BURSTS)
+                && !simulation.running().isEmpty()) {
+            NodeProcess process = simulation.process(anyHost());
+            int maxBytes = Plan.any(simulation.random, 100, 1_000, 6_000);
+            for (int left = simulation.random.nextInt(3, 30); left > 0; left--) {
+                var write = new KvWrite.Set("burst", KvValue.of("x".repeat(simulation.random.nextInt(maxBytes))), 0);
+                process.context.store().submit(new Command.Write(write), Duration.ofNanos(TIMEOUT), outcome -> {});
+            }
+        }
     }
 
     private SimHost anyHost() {
@@ -140,7 +154,7 @@ final class KeyClients {
     void check() {
         isStopping = true;
         simulation.cluster.runUntil(Progress.LIMIT, "all requests are answered", () -> clients == 0);
-        if (!simulation.cluster.mayHaveDiverged()) {
+        if (!simulation.cluster.hasDiverged) {
             histories
                     .values()
                     .forEach(history ->

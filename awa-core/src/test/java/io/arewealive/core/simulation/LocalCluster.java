@@ -146,6 +146,9 @@ public final class LocalCluster {
     /** The database through which all nodes find each other, if any. */
     Optional<SimDatabase> database = Optional.empty();
 
+    /** Whether a leader has continued without commits that the database has lost, so that the nodes no longer agree on one history. */
+    boolean hasDiverged;
+
     RaftTiming raft = RAFT;
     LivenessTiming liveness = LIVENESS;
     Supplier<Disk> disks = MemoryDisk::new;
@@ -206,8 +209,8 @@ public final class LocalCluster {
                 database.map(each -> each.setup(host)));
     }
 
-    /** Returns whether the database has lost commits that running nodes may lack, too. That is an exception to all guarantees of safety. */
-    boolean mayHaveDiverged() {
+    /** Returns whether the database has lost commits that running nodes may lack, too. */
+    boolean hasLostCommits() {
         return database.filter(each -> each.hasLostCommits).isPresent();
     }
 
@@ -291,8 +294,7 @@ public final class LocalCluster {
                 .recover(
                         host.id, next, new UUID(random.nextLong(), 2), now(host).wallMillis());
         close(former);
-        host.setAside.add(host.disk);
-        host.disk = disks.get();
+        host.setDiskAside(disks.get());
         FileLog log = open(host);
         log.installSnapshot(new RaftEffect.PersistSnapshot(0, survivor.meta(), survivor.data(), true));
         close(log);
@@ -328,6 +330,10 @@ public final class LocalCluster {
         host.log = Optional.of(log);
         host.starts = host.starts.next(incarnationBits.nextInt());
         RecoveredState recovered = log.recovered();
+        if (!(host.disk instanceof SimDisk)) {
+            host.stored = new StoredCopy(); // scenarios copy and replace these disks
+        }
+        host.stored.replaceBy(recovered);
         var machine = new NodeMachine(setup(host), host.clusterId, recovered, random, now(host)).inEpoch(host.epoch);
         host.machine = Optional.of(witness.isPresent() ? machine.withWitness() : machine);
         host.published = Optional.empty();

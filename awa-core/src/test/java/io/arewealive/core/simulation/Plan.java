@@ -36,6 +36,7 @@ record Plan(
 
     enum Work {
         KEYS,
+        BURSTS,
         LEADERSHIPS,
         JOBS,
         LOCKS,
@@ -53,10 +54,19 @@ record Plan(
         List<Faults.Kind> faults = some(random, Faults.Kind.values());
         List<Work> work =
                 random.nextInt(5) == 0 ? new ArrayList<>(List.of(Work.LEADERSHIPS)) : some(random, Work.values());
-        // Both are exceptions in docs/guarantees.md: a new cluster knows no earlier run, and clocks can end a lock.
-        work.removeIf(each -> each == Work.PACKAGES && hasDatabase);
-        work.removeIf(each -> each == Work.LOCKS && faults.contains(Faults.Kind.CLOCK_JUMP));
         int oldest = size <= 3 && sizes.equals(SizeLimits.STANDARD) ? Protocol.WRITES_OF_MANY : Protocol.NO_VIEW;
+        int protocol = random.nextInt(4) == 0 ? random.nextInt(oldest, Protocol.VERSION) : Protocol.VERSION;
+        QuorumSetting quorum = hasDatabase
+                ? any(random, QuorumSetting.INSTANCES, QuorumSetting.MIXED, QuorumSetting.MIXED, QuorumSetting.DATABASE)
+                : QuorumSetting.INSTANCES;
+        boolean keepsRecords = protocol >= Protocol.DATABASE_QUORUM
+                && !faults.contains(Faults.Kind.DATABASE_RESTORE)
+                && (quorum == QuorumSetting.DATABASE
+                        || (quorum == QuorumSetting.MIXED && !faults.contains(Faults.Kind.ISOLATION)));
+        // Both are exceptions in docs/guarantees.md: a new cluster knows no earlier run, and clocks can end a lock.
+        work.removeIf(each -> each == Work.PACKAGES && hasDatabase && !keepsRecords);
+        work.removeIf(each -> each == Work.LOCKS && faults.contains(Faults.Kind.CLOCK_JUMP));
+
         return new Plan(
                 size,
                 any(random, 3, 3, 5),
@@ -64,18 +74,11 @@ record Plan(
                 discovery,
                 hasDatabase || random.nextInt(size + 2) < 3,
                 any(random, Lifetime.values()),
-                random.nextInt(4) == 0 ? random.nextInt(oldest, Protocol.VERSION) : Protocol.VERSION,
+                protocol,
                 work,
                 faults,
                 any(random, 300, 700, 1_500, 3_000),
-                hasDatabase
-                        ? any(
-                                random,
-                                QuorumSetting.INSTANCES,
-                                QuorumSetting.MIXED,
-                                QuorumSetting.MIXED,
-                                QuorumSetting.DATABASE)
-                        : QuorumSetting.INSTANCES);
+                quorum);
     }
 
     /** Returns whether all processes want the database in the quorum. */

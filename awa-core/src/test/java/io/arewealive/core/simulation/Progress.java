@@ -69,7 +69,7 @@ final class Progress {
         startStopped();
         if (!recovers()) {
             recoverByForce();
-        } else if (simulation.plan.reliesOnDatabase() && !simulation.cluster.mayHaveDiverged()) {
+        } else if (simulation.plan.reliesOnDatabase() && !simulation.cluster.hasLostCommits()) {
             new DatabaseDrills(simulation).run();
         }
     }
@@ -86,7 +86,7 @@ final class Progress {
         List<SimHost> diverged = simulation.running().stream()
                 .filter(host -> host.outdated || host.raft().role() == RaftRole.HALTED)
                 .toList();
-        if (simulation.cluster.mayHaveDiverged() && !diverged.isEmpty()) {
+        if (simulation.cluster.hasLostCommits() && !diverged.isEmpty()) {
             simulation.trace.reached("node with lost commits replaced", true);
             simulation.faults.retire(diverged, false);
             diverged.forEach(host -> simulation.add(Optional.of(host)));
@@ -198,7 +198,7 @@ final class Progress {
             }
             work.addAll(simulation.process(host).work.names);
         }
-        work.removeIf(name -> simulation.safety.workedNanos.getOrDefault(name, 0L) > since);
+        work.removeIf(name -> simulation.work.workedNanos.getOrDefault(name, 0L) > since);
         return running.isEmpty() || !work.isEmpty() ? Optional.of("no node works on " + work) : Optional.empty();
     }
 
@@ -237,7 +237,7 @@ final class Progress {
                     .filter(head -> head.log().isOpen() == membership.isOpen())
                     .isPresent();
             return membership.hasQuorum(id ->
-                    id.equals(Membership.DATABASE) ? isStored && !simulation.cluster.mayHaveDiverged() : isUp.test(id));
+                    id.equals(Membership.DATABASE) ? isStored && !simulation.cluster.hasLostCommits() : isUp.test(id));
         }
         Predicate<Set<NodeId>> hasMajority =
                 voters -> voters.stream().filter(isUp).count() > voters.size() / 2;

@@ -11,35 +11,25 @@ import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.Effect;
-import io.arewealive.core.failover.schedule.JobDecision;
 import io.arewealive.kv.KvChange;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
+import java.util.Set;
 
 /** Checks after each step what must never happen. */
 final class Safety {
-    /** When each kind of exclusive work has last begun or been renewed. */
-    final Map<String, Long> workedNanos = new HashMap<>();
 
     /** The state of the node that has applied the most in each epoch. */
     final Map<Epoch, RaftView> furthest = new HashMap<>();
 
     private final Simulation simulation;
     private final Map<Object, Object> agreed = new HashMap<>();
-    private final Map<Long, Holder> holders = new TreeMap<>();
-    private final Map<Object, Integer> nextAttempts = new HashMap<>();
+    private final Set<Object> applied = new HashSet<>();
     private long lastStepNanos;
     private int immediateSteps;
-
-    private record Holder(SimProcess process, Epoch epoch, String name, long token, BooleanSupplier works) {
-        boolean isWorking() {
-            return process.isRunning() && works.getAsBoolean();
-        }
-    }
 
     Safety(Simulation simulation) {
         this.simulation = simulation;
@@ -50,20 +40,18 @@ final class Safety {
         lastStepNanos = simulation.cluster.nanos();
         assertTrue(immediateSteps < 500, () -> "busy loop on " + host);
         assertFalse(
-                host.outdated && !simulation.cluster.mayHaveDiverged(),
+                host.outdated && !simulation.cluster.hasLostCommits(),
                 () -> host + " is wrongly excluded as an older copy");
         RaftView raft = host.raft();
         furthest.merge(host.epoch, raft, (one, other) -> other.applied() > one.applied() ? other : one);
         simulation.trace.reached(
                 "pair changes its voters with one node",
                 raft.isAlone() && raft.membership().isJoint());
-        if (simulation.cluster.mayHaveDiverged()) {
-            return;
-        }
+
         checkDatabase(host);
         if (raft.role() == RaftRole.LEADER && host.snapshot().status().epoch() == host.epoch.number()) {
             agree("two leaders in a term", host, raft.term(), host);
-            if (raft.isAlone() && !raft.membership().isJoint()) {
+            if (raft.isAlone() && !raft.membership().isJoint() && !simulation.cluster.hasDiverged) {
                 checkAlone(host);
             }
         }
@@ -85,10 +73,26 @@ final class Safety {
             simulation.trace.reached(
                     "database stands in for a voter", raft.database().isNeeded() && !voters.has(QuorumRule.DATABASE));
             simulation.trace.reached("database enters or leaves the quorum", voters.has(QuorumRule.MAJORITY));
+            simulation.trace.reached(
+                    "database with a backlog",
+                    raft.lastIndex()
+                                            - simulation
+                                                    .cluster
+                                                    .database
+                                                    .orElseThrow()
+                                                    .copyOf(host.epoch)
+                                                    .lastIndex()
+                                    > 10
+                            && !raft.database().isLate());
+            simulation.trace.reached("package with a database", simulation.packages.isRunning());
             simulation.trace.reached("new epoch with the database", host.epoch.number() > 1);
         }
-        assertFalse(raft.role() == RaftRole.HALTED && !host.diskFailed, "committed entries conflict");
-        boolean needsNoEpoch = simulation.plan.reliesOnDatabase() && simulation.plan.quorum() == QuorumSetting.DATABASE;
+        assertFalse(
+                raft.role() == RaftRole.HALTED && !host.diskFailed && !simulation.cluster.hasDiverged,
+                "committed entries conflict");
+        boolean needsNoEpoch = !simulation.cluster.hasLostCommits()
+                && simulation.plan.reliesOnDatabase()
+                && simulation.plan.quorum() == QuorumSetting.DATABASE;
         assertTrue(!needsNoEpoch || host.epoch.equals(Epoch.FIRST), "a needless new epoch");
     }
 
@@ -106,47 +110,15 @@ final class Safety {
 
     private void check(SimHost host, KvChange change) {
         agree("different changes at one revision", host, change.revision(), change);
-        Holder holder = change.value().isEmpty() ? holders.get(change.lease()) : null;
-        assertFalse(holder != null && holder.isWorking(), () -> "a lease ends before its work: " + change.key());
+        if (applied.add(List.of(host.epoch, change))) {
+            simulation.leases.changed(host.epoch, change);
+        }
     }
 
     private void agree(String violation, SimHost host, long position, Object value) {
-        assertEquals(
-                agreed.computeIfAbsent(List.of(violation, host.epoch, position), first -> value), value, violation);
-    }
-
-    /** Reports that a process has acquired or renewed the right to exclusive work. */
-    void begins(SimProcess process, String name, long token, BooleanSupplier works) {
-        workedNanos.put(name, simulation.cluster.nanos());
-        if (simulation.faults.hasLostEpoch || simulation.cluster.mayHaveDiverged()) {
-            holders.clear(); // an exception in docs/guarantees.md
-            return;
+        if (!simulation.cluster.hasDiverged) {
+            assertEquals(
+                    agreed.computeIfAbsent(List.of(violation, host.epoch, position), first -> value), value, violation);
         }
-        Holder before = holders.put(token, new Holder(process, process.host.epoch, name, token, works));
-        assertTrue(before == null || before.process().equals(process), "a token is given out twice");
-        if (before == null) {
-            simulation.trace.print(process.host, "begins " + name + " with token " + token);
-        }
-        // Otherwise a cluster that is cut off as a whole works beside its successor.
-        boolean isFenced = simulation.plan.discovery() == Plan.Discovery.RECOVERING && !simulation.faults.hasRestored;
-        for (Holder other : holders.values()) {
-            if (other.name().equals(name)
-                    && other.token() != token
-                    && (isFenced
-                            || (simulation.plan.reliesOnDatabase()
-                                    && other.epoch().equals(process.host.epoch))
-                            || Math.abs(other.token() - token) < 1_000)) {
-                assertFalse(other.isWorking(), () -> name + " runs twice: also on " + other.process().host);
-                assertTrue(other.token() < token, () -> "the token of " + name + " decreases");
-            }
-        }
-    }
-
-    void runs(SimHost host, JobDecision.Begin run, boolean mayRerun) {
-        Integer next =
-                nextAttempts.put(List.of(host.epoch, run.due()), mayRerun ? run.attempt() + 1 : Integer.MAX_VALUE);
-        assertTrue(
-                next == null || run.attempt() >= next || simulation.cluster.mayHaveDiverged(), "a due time runs twice");
-        simulation.trace.reached("lost run repeated", run.attempt() > 1);
     }
 }

@@ -1,5 +1,7 @@
 package io.arewealive.core.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
@@ -7,11 +9,13 @@ import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.InstanceEntry;
 import io.arewealive.core.consensus.discovery.LogAnswer;
 import io.arewealive.core.consensus.discovery.LogCodec;
+import io.arewealive.core.consensus.discovery.LogDownload;
 import io.arewealive.core.consensus.discovery.LogRequest;
 import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.machine.context.DiscoverySetup;
 import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.HardState;
 import io.arewealive.core.consensus.raft.LogBlock;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.LogWrite;
@@ -21,6 +25,7 @@ import io.arewealive.node.Lifetime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -51,7 +56,13 @@ public final class SimDatabase extends SimStorage {
     private record Backup(Map<String, DiscoveryRow> rows, Map<LogBlock.Key, String> blocks) {}
 
     /** A restore closes all connections, and so ends the requests in progress. */
-    private int restores;
+    int restores;
+
+    private final Map<Epoch, StoredCopy> copies = new HashMap<>();
+    private final Map<LogBlock.Key, LogBlock> decoded = new HashMap<>();
+
+    /** Whether each write is checked. Scenarios damage the table on purpose. */
+    boolean isChecked;
 
     private final LocalCluster cluster;
     private final List<Backup> backups = new ArrayList<>();
@@ -130,6 +141,7 @@ public final class SimDatabase extends SimStorage {
     private void goBack(int count) {
         Backup backup = backups.get(backups.size() - count);
         restores++;
+        copies.values().forEach(StoredCopy::forgetTerm);
         rows.clear();
         rows.putAll(backup.rows());
         blocks.clear();
@@ -144,13 +156,47 @@ public final class SimDatabase extends SimStorage {
         }
         if (request instanceof LogRequest.Discard discard) {
             blocks.keySet().removeIf(key -> key.number() < discard.firstNeeded());
+            head().filter(any -> isChecked && restores == 0).ifPresent(this::stored);
             return new LogAnswer.Done(true);
         }
         LogWrite write = ((LogRequest.Write) request).write();
         write.blocks().forEach((key, block) -> blocks.putIfAbsent(key, LogCodec.textOf(block)));
         DiscoveryRow head = LogCodec.rowOf(write.head());
         execute(List.of(RowChange.put(write.expectedRevision(), head)));
-        return new LogAnswer.Done(head.equals(rows.get(LogCodec.HEAD)));
+        boolean isApplied = head.equals(rows.get(LogCodec.HEAD));
+        if (isApplied && isChecked) {
+            stored(write.head());
+        }
+        return new LogAnswer.Done(isApplied);
+    }
+
+    /** Returns what the last write of an epoch has stored, even if a restore has taken that back. */
+    StoredCopy copyOf(Epoch epoch) {
+        return copies.computeIfAbsent(epoch, first -> new StoredCopy());
+    }
+
+    /** Returns whether the table has the log of this leader up to an index. */
+    boolean holds(Epoch epoch, long term, long index) {
+        return head().filter(head -> head.holdsLog()
+                        && head.epoch().equals(epoch)
+                        && head.log().lastTerm() == term
+                        && head.log().lastIndex() >= index)
+                .isPresent();
+    }
+
+    /** Loads the log as a new instance would. */
+    private void stored(LogHead head) {
+        StoredCopy copy = copyOf(head.epoch());
+        copy.store(new HardState(head.term(), head.owner()));
+        if (head.holdsLog()) {
+            var download = new LogDownload(head, 0);
+            while (download.next().isPresent()) {
+                LogBlock.Key key = download.next().get();
+                assertTrue(blocks.containsKey(key), "the log in the database lacks a block");
+                download.add(Map.of(key, decoded.computeIfAbsent(key, first -> LogCodec.blockOf(blocks.get(key)))));
+            }
+            copy.replaceBy(head.log().snapshot().index(), download.result().entries());
+        }
     }
 
     private DiscoveryAnswer execute(List<RowChange> changes) {

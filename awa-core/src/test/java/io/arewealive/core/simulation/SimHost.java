@@ -38,6 +38,7 @@ public final class SimHost {
     public boolean outdated;
     public long committedIndex;
     public Disk disk;
+    StoredCopy stored = new StoredCopy();
     public Epoch epoch = Epoch.FIRST;
     public final List<Disk> setAside = new ArrayList<>();
     public Node self;
@@ -115,6 +116,13 @@ public final class SimHost {
         this.id = id;
         this.self = self;
         this.disk = disk;
+    }
+
+    /** Continues with an empty disk for a new epoch. */
+    void setDiskAside(Disk empty) {
+        setAside.add(disk);
+        disk = empty;
+        stored = new StoredCopy();
     }
 
     void answer(long at, long token, Object answer) {

@@ -5,41 +5,49 @@ import static io.arewealive.core.simulation.Simulation.SECOND;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
-import io.arewealive.core.consensus.machine.NodeMachine;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.consensus.step.Effect;
-import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.runtime.publish.KeyHistory;
-import io.arewealive.kv.KvKeys;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 
 /** One start of a node, as the application in it sees it. Nothing runs while it is paused, or after its end. */
-public final class SimProcess {
+public abstract class SimProcess {
     public final SimHost host;
     public final ControllerContext context;
     final SimWork work;
-    private final Simulation simulation;
+    final KeyHistory history = new KeyHistory();
+    private final World world;
     private final LocalCluster cluster;
-    private final Optional<NodeMachine> machine;
-    private final KeyHistory history = new KeyHistory();
-    private final Map<Long, Consumer<Object>> callers = new HashMap<>();
     long resumedNanos;
+    Answers answers = Answers.NORMAL;
 
-    SimProcess(Simulation simulation, SimHost host) {
-        this.simulation = simulation;
-        this.cluster = simulation.cluster;
+    /** What happens to the writes of this process, as if its node were overloaded. */
+    enum Answers {
+        NORMAL,
+        /** Nothing is written, and the caller learns that. */
+        REJECTED,
+        /** Nothing is written, and the outcome is unknown. */
+        LOST,
+        /** The write is applied, and the outcome is unknown. */
+        UNKNOWN,
+        /** The write is applied after its caller has given up. */
+        APPLIED_LATE,
+        /** The write is applied, and the outcome arrives seconds later. */
+        LATE,
+        /** Any of these for each write. */
+        ANY
+    }
+
+    SimProcess(World world, SimHost host) {
+        this.world = world;
+        this.cluster = world.cluster;
         this.host = host;
-        this.machine = host.machine;
         this.context = new ControllerContext(
                 host.starts.last(),
                 host::snapshot,
@@ -48,20 +56,20 @@ public final class SimProcess {
                 Optional.empty(),
                 () -> host.ownNanos(cluster.nanos()),
                 () -> Instant.ofEpochMilli(cluster.now(host).wallMillis()));
-        this.work = new SimWork(simulation, this);
-        after(0, work::start);
+        this.work = new SimWork(world, this);
     }
 
-    public boolean isRunning() {
-        return host.machine.equals(machine);
-    }
+    public abstract boolean isRunning();
+
+    /** Passes a command to the store. */
+    abstract void send(CommandId id, Command command, Duration timeout, Consumer<Outcome> then);
 
     /** Work that was paused needs a moment to stop. */
-    boolean wasJustPaused() {
+    final boolean wasJustPaused() {
         return host.frozen || cluster.nanos() < resumedNanos + 300 * MILLI;
     }
 
-    void after(long nanos, Runnable action) {
+    final void after(long nanos, Runnable action) {
         cluster.after(nanos, () -> {
             if (isRunning() && (host.frozen || host.published.isEmpty())) {
                 after(20 * MILLI, action);
@@ -71,39 +79,46 @@ public final class SimProcess {
         });
     }
 
-    void request(LongFunction<Input> input, Consumer<Object> then) {
-        callers.put(cluster.request(host, input), then);
+    final void startThread(Runnable body) {
+        var thread = new SimThread(this, body);
+        world.threads.add(thread);
+        thread.start();
+        thread.proceed();
     }
 
     /** A request and its outcome may each be delayed, and the caller gives up at its timeout. */
     private void submit(Optional<CommandId> earlier, Command command, Duration timeout, Consumer<Outcome> then) {
-        CommandId id = earlier.orElseGet(() -> new CommandId(new UUID(0, simulation.random.nextLong())));
+        CommandId id = earlier.orElseGet(() -> new CommandId(new UUID(0, world.random.nextLong())));
         var isAnswered = new AtomicBoolean();
-        Consumer<Object> once = outcome -> {
+        Consumer<Outcome> once = outcome -> {
             if (!isAnswered.getAndSet(true)) {
-                then.accept((Outcome) outcome);
+                world.trace.reached(
+                        "renewal with an unknown outcome", outcome instanceof Outcome.Unknown && command.isRenewal());
+                then.accept(outcome);
             }
         };
-        LongFunction<Input> input =
-                token -> new Input.Submit(token, id, KvKeys.ownAuthor(host.self.name()), command, timeout.toNanos());
-        after(delay(), () -> request(input, outcome -> after(delay(), () -> once.accept(outcome))));
-        after(timeout.toNanos() + MILLI, () -> once.accept(new Outcome.Unknown(id, "no answer")));
-    }
-
-    private long delay() {
-        return simulation.random.nextInt(25) < cluster.slowPercent ? simulation.random.nextLong(3 * SECOND) : 0;
-    }
-
-    void executed(Effect effect) {
-        if (effect instanceof Effect.KeysChanged changed) {
-            history.addAll(changed.changes());
-        } else if (effect instanceof Effect.KeysRestored restored) {
-            history.restored(restored.revision());
-        } else if (effect instanceof Effect.Publish) {
-            work.snapshotChanged();
+        Answers fate = answers == Answers.ANY ? Plan.any(world.random, Answers.values()) : answers;
+        if (fate != Answers.REJECTED && fate != Answers.LOST) {
+            Consumer<Outcome> reply = outcome -> after(delay(fate == Answers.LATE), () -> once.accept(outcome));
+            after(
+                    delay(fate == Answers.APPLIED_LATE),
+                    () -> send(id, command, timeout, fate == Answers.UNKNOWN ? outcome -> {} : reply));
         }
-        host.answers.forEach(
-                (token, answer) -> after(0, () -> callers.remove(token).accept(answer)));
-        host.answers.clear();
+        long patience = switch (fate) {
+            case NORMAL, LATE, ANY -> timeout.toNanos() + MILLI;
+            case REJECTED, LOST, UNKNOWN, APPLIED_LATE -> world.random.nextLong(300 * MILLI);
+        };
+        after(
+                patience,
+                () -> once.accept(
+                        fate == Answers.REJECTED
+                                ? new Outcome.NoLeader(id, "no leader")
+                                : new Outcome.Unknown(id, "no answer")));
+    }
+
+    private long delay(boolean isCertain) {
+        return isCertain || world.random.nextInt(25) < cluster.slowPercent
+                ? world.random.nextLong(Plan.any(world.random, 2, 5) * SECOND)
+                : 0;
     }
 }

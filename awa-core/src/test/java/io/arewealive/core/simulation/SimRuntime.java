@@ -107,6 +107,7 @@ final class SimRuntime {
             if (!host.diskHangs) {
                 host.writeCount++;
                 host.log.orElseThrow().persist(persist.work());
+                host.stored.store(persist.work());
                 if (persist.work().entries().isEmpty()) {
                     host.log.orElseThrow().writeCommit(); // the real writer does this as soon as it is idle
                 }
@@ -114,6 +115,7 @@ final class SimRuntime {
             }
         } else if (effect instanceof Effect.PersistSnapshot persist) {
             host.log.orElseThrow().installSnapshot(persist.work());
+            host.stored.store(persist.work());
             cluster.post(host.id, new Input.Persisted(persist.work().sequence()));
         } else if (effect instanceof Effect.SaveSnapshot save) {
             save(host, save);
@@ -153,8 +155,7 @@ final class SimRuntime {
             }
         } else if (effect instanceof Effect.NewEpoch begun) {
             host.log.ifPresent(LocalCluster::close);
-            host.setAside.add(host.disk);
-            host.disk = cluster.disks.get();
+            host.setDiskAside(cluster.disks.get());
             host.epoch = begun.epoch();
             host.log = Optional.of(LocalCluster.open(host));
             cluster.post(host.id, new Input.EpochBegun(begun.epoch()));
@@ -237,7 +238,7 @@ final class SimRuntime {
             Bytes data = save.data().get();
             List<?> position = List.of(host.clusterId, host.epoch, save.meta());
             assertTrue(
-                    states.computeIfAbsent(position, first -> data).equals(data) || cluster.mayHaveDiverged(),
+                    states.computeIfAbsent(position, first -> data).equals(data) || cluster.hasDiverged,
                     "different states at one index");
             host.log.orElseThrow().saveSnapshot(save.meta(), data);
             cluster.post(host.id, new Input.SnapshotSaved(save.meta()));
@@ -263,11 +264,11 @@ final class SimRuntime {
                                 Instant.ofEpochMilli(cluster.now(host).wallMillis())),
                         cluster.now(host).wallMillis())
                 .with(form.rule());
-        host.setAside.add(host.disk);
-        host.disk = cluster.disks.get();
+        host.setDiskAside(cluster.disks.get());
         LocalCluster.open(host)
                 .installSnapshot(new RaftEffect.PersistSnapshot(0, initial.meta(), initial.data(), true));
         host.log = Optional.of(LocalCluster.open(host));
+        host.stored.replaceBy(initial.meta().index(), List.of());
         host.epoch = formed.epoch();
         host.clusterId = Optional.of(formed.clusterId());
         cluster.post(host.id, new Input.ClusterFormed(formed, host.log.get().recovered()));
@@ -277,6 +278,7 @@ final class SimRuntime {
         RecoveredState recovered = RecoveredState.forBootstrap(host.id);
         var state = ClusterState.bootstrapSnapshot(clusterId, Map.of(), 0);
         host.log.orElseThrow().installSnapshot(new RaftEffect.PersistSnapshot(0, recovered.snapshot(), state, true));
+        host.stored.replaceBy(recovered.snapshot().index(), List.of());
         host.clusterId = Optional.of(clusterId);
         cluster.post(
                 host.id,

@@ -16,7 +16,6 @@ import io.arewealive.core.failover.leadership.SimLocks;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.Decision;
 import io.arewealive.core.failover.rules.LeadershipRules;
-import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.failover.schedule.JobDecision;
 import io.arewealive.core.failover.schedule.ScheduleRules;
 import io.arewealive.core.records.RecordSnapshot;
@@ -36,12 +35,11 @@ import java.util.function.Consumer;
 /** The exclusive work of a process. It evaluates the real rules whenever {@code LeadershipController} would. */
 final class SimWork {
     private static final List<String> LEADERSHIPS = List.of("a", "b");
-    private static final LeaseTiming TIMING = new LeaseTiming(Duration.ofSeconds(2));
     private static final long MAX_STOP_NANOS = 170 * MILLI;
 
     final List<String> names = new ArrayList<>();
     final String exitProof;
-    private final Simulation simulation;
+    private final World world;
     private final SplittableRandom random;
     private final SimProcess process;
     private final ControllerContext context;
@@ -53,49 +51,52 @@ final class SimWork {
     /** The tokens of the tasks and runs that have not stopped, and until when each leadership is certain. */
     private final Map<Long, Long> active = new HashMap<>();
 
+    boolean isClosed;
+    int interruptions;
     private long runToken;
     private long wakeNanos = Long.MAX_VALUE;
     private int immediateEvaluations;
 
-    SimWork(Simulation simulation, SimProcess process) {
-        this.simulation = simulation;
-        this.random = simulation.random;
+    SimWork(World world, SimProcess process) {
+        this.world = world;
+        this.random = world.random;
         this.process = process;
         context = process.context;
-        locks = new SimLocks(context);
+        locks = new SimLocks(context, () -> wakeAfter(0));
         exitProof = process.host + "/" + context.incarnation();
-        leaderships = new LeadershipRules(context.incarnation(), exitProof, TIMING);
-        jobs = new ScheduleRules(context.incarnation(), exitProof, TIMING);
+        leaderships = new LeadershipRules(context.incarnation(), exitProof, world.timing);
+        jobs = new ScheduleRules(context.incarnation(), exitProof, world.timing);
         options = Plan.any(random, JobOptions.DEFAULT, JobOptions.DEFAULT.withRerunIfLost());
     }
 
     void start() {
-        if (simulation.has(Plan.Work.LEADERSHIPS, process.host)) {
+        if (world.has(Plan.Work.LEADERSHIPS, process.host)) {
             LEADERSHIPS.forEach(name -> leaderships.enter(name, random.nextInt(2), false));
             names.addAll(LEADERSHIPS);
         }
-        if (simulation.has(Plan.Work.JOBS, process.host)) {
+        if (world.has(Plan.Work.JOBS, process.host)) {
             DueTimes times = DueTimes.of(Schedule.every(Duration.ofSeconds(2)), options);
             jobs.enter("job", times, true, options, context.clusterTime());
             names.add("job");
         }
-        if (simulation.has(Plan.Work.LOCKS, process.host)) {
-            lock();
-            names.add("lock");
+        if (world.has(Plan.Work.LOCKS, process.host)) {
+            process.startThread(new LockClient(world, process, locks));
+            names.add(SimLocks.NAME);
         }
-        if (process.host.runsPackages) {
-            simulation.packages.add(process);
-        }
+
         context.records().addListener(() -> wakeAfter(0));
         wakeAfter(0);
     }
 
-    private void lock() {
-        locks.attempt(Duration.ofMillis(random.nextInt(1_000, 3_000)), lock -> {
-            simulation.safety.begins(process, "lock", lock.token(), lock::isHeld);
-            process.after(random.nextLong(3 * SECOND), () -> lock.closeAfter(Duration.ofSeconds(random.nextInt(2))));
-        });
-        process.after(random.nextLong(2 * SECOND), this::lock);
+    /** Reports that the rules have ended work before its time. */
+    void interrupted(String what) {
+        world.trace.reached(what + " interrupted", true);
+        interruptions++;
+    }
+
+    /** Returns whether everything has been released after {@link #close}. */
+    boolean isDone() {
+        return leaderships.isDone() && jobs.isDone() && locks.isDone();
     }
 
     void snapshotChanged() {
@@ -105,10 +106,12 @@ final class SimWork {
     }
 
     void resign() {
-        report(0, () -> leaderships.resign(simulation.any(LEADERSHIPS), Duration.ZERO, now()));
+        report(0, () -> leaderships.resign(world.any(LEADERSHIPS), Duration.ZERO, now()));
     }
 
     void close() {
+        isClosed = true;
+        report(0, locks::close);
         report(0, () -> LEADERSHIPS.forEach(leaderships::withdraw));
         report(0, () -> jobs.withdrawAll(now()));
     }
@@ -126,7 +129,7 @@ final class SimWork {
     }
 
     private void wakeAfter(long nanos) {
-        long at = simulation.cluster.nanos() + nanos;
+        long at = world.cluster.nanos() + nanos;
         if (at < wakeNanos) {
             wakeNanos = at;
             process.after(nanos + MILLI / 10, () -> {
@@ -142,12 +145,14 @@ final class SimWork {
         RecordSnapshot records = context.records().snapshot();
         NodeSnapshot node = context.snapshot().get();
         ClusterSnapshot snapshot = LeadershipStates.snapshot(records, node);
+        leaderships.setTiming(world.timing);
+        jobs.setTiming(world.timing);
         leaderships.leasesLost(node.keys().freshness()::isLeaseLost);
         leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
         jobs.leasesLostAt(node.keys().freshness().leasesLostAtNanos());
         jobs.decide(JobEntries.snapshot(records, node.status(), snapshot.quorum()), now(), context.clusterTime())
                 .forEach(this::execute);
-        long wait = Math.min(leaderships.deadlineNanos(), jobs.deadlineNanos()) - now();
+        long wait = Math.min(locks.tick(), Math.min(leaderships.deadlineNanos(), jobs.deadlineNanos())) - now();
         immediateEvaluations = wait <= 0 ? immediateEvaluations + 1 : 0;
         assertTrue(immediateEvaluations < 20, "busy loop in the rules");
         wakeAfter(process.host.trueNanos(Math.max(0, Math.min(wait, snapshot.complete() ? 10 * SECOND : 20 * MILLI))));
@@ -155,8 +160,10 @@ final class SimWork {
 
     private void execute(Decision decision) {
         if (decision instanceof Decision.Lead lead) {
+            world.work.reliesOn(lead.token(), process.host.trueNanos(lead.untilNanos()) + MAX_STOP_NANOS);
             begin(lead.name(), lead.token(), lead.untilNanos());
         } else if (decision instanceof Decision.Stop stop) {
+            interrupted("leader task");
             report(random.nextLong(MAX_STOP_NANOS), () -> {
                 active.remove(stop.token());
                 leaderships.stopped(stop.name(), stop.token(), now());
@@ -170,11 +177,11 @@ final class SimWork {
     private void execute(JobDecision decision) {
         if (decision instanceof JobDecision.Begin run) {
             runToken = run.token();
-            simulation.safety.runs(process.host, run, options.isRerunIfLost());
+            world.work.runs(process.host, run, options.isRerunIfLost());
             begin(run.name(), run.token(), 0);
-            endRun(runToken, !simulation.faults.haveEnded && random.nextInt(3) == 0 ? 12 * SECOND : SECOND);
+            endRun(runToken, !world.haveFaultsEnded() && random.nextBoolean() ? 16 * SECOND : SECOND);
         } else if (decision instanceof JobDecision.Interrupt) {
-            simulation.trace.reached("run interrupted", true);
+            interrupted("run");
             endRun(runToken, MAX_STOP_NANOS);
         } else if (decision instanceof JobDecision.Write write) {
             Consumer<Outcome> then = outcome -> report(0, () -> jobs.written(write.number(), outcome));
@@ -188,7 +195,7 @@ final class SimWork {
         active.put(token, untilNanos);
         BooleanSupplier works =
                 () -> active.containsKey(token) && (now() < active.get(token) || !process.wasJustPaused());
-        simulation.safety.begins(process, name, token, works);
+        world.work.begins(process, name, token, works);
     }
 
     private void endRun(long token, long withinNanos) {

@@ -2,52 +2,50 @@ package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
+import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.failover.packages.SimPackages;
 import io.arewealive.core.storage.log.SimDisk;
 import io.arewealive.node.Node;
 import io.arewealive.node.Votes;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /** One run of a whole cluster in virtual time: the work and the faults of a {@link Plan}, checked for {@link Safety} and {@link Progress}. */
-final class Simulation {
+final class Simulation extends World {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
 
     final Plan plan;
-    final SplittableRandom random;
-    final LocalCluster cluster;
-    final Trace trace;
+    final Durability durability = new Durability(this);
+    final LeaseLedger leases = new LeaseLedger(this);
     final Safety safety = new Safety(this);
     final Faults faults;
     final KeyClients clients = new KeyClients(this);
     final Progress progress = new Progress(this);
     final SimPackages packages;
     private final long seed;
-    private final Map<SimHost, SimProcess> processes = new HashMap<>();
+    private final Map<SimHost, NodeProcess> processes = new HashMap<>();
 
     Simulation(long seed, Trace.Detail detail) {
+        super(seed, detail);
         this.seed = seed;
         plan = Plan.of(seed);
-        random = new SplittableRandom(~seed);
+
         packages = new SimPackages(seed);
-        cluster = new LocalCluster(random.nextLong());
-        trace = new Trace(cluster, detail);
+
         faults = new Faults(this);
         cluster.useDefaultProfile(
                 random.nextInt(500, 5_000) * (plan.size() > 8 ? 8 : 1)); // snapshots need several messages
         cluster.disks = () -> new SimDisk(random.split());
         cluster.syncNanos = random.nextLong(MILLI / 5, Plan.any(random, 2, 6, 30) * MILLI);
         cluster.snapshots = NodeSetup.Snapshots.every(random.nextInt(15, 200));
-        cluster.clockMillis = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+
         cluster.sizes = plan.sizes();
         cluster.maxVoters = plan.maxVoters();
         cluster.witness = Optional.of(new SimTieBreaker(random.nextLong())).filter(any -> plan.hasTieBreaker());
@@ -56,11 +54,13 @@ final class Simulation {
         } else if (plan.discovery() != Plan.Discovery.FIRST) {
             var database = new SimDatabase(cluster, random.nextLong());
             database.quorum = plan.quorum();
+            database.isChecked = true;
             database.recover = plan.discovery() == Plan.Discovery.RECOVERING;
         }
         cluster.afterStep = (host, effects) -> {
             trace.step(host, effects);
             if (host.databaseCopy.isEmpty()) {
+                durability.step(host, effects);
                 safety.step(host, effects);
                 effects.forEach(process(host)::executed);
             }
@@ -78,6 +78,7 @@ final class Simulation {
             clients.start();
             repeat(SimPackages.TICK, packages::tick);
             repeat(2 * SECOND, cluster::search);
+            repeat(50 * MILLI, work::checkLeases);
             faults.inject();
             progress.check();
             clients.check();
@@ -87,12 +88,9 @@ final class Simulation {
         } catch (RuntimeException | AssertionError e) {
             String when = "-Dtest.cluster.seed=" + seed + " at " + cluster.nanos() / MILLI + " ms: ";
             throw new AssertionError(when + e.getMessage() + "\n" + plan + "\n" + cluster.describe(), e);
+        } finally {
+            threads.forEach(SimThread::end);
         }
-    }
-
-    private void repeat(long nanos, Runnable action) {
-        action.run();
-        cluster.after(nanos, () -> repeat(nanos, action));
     }
 
     /** Starts an instance with an empty disk. It may get the name or the address of its predecessor. */
@@ -120,15 +118,16 @@ final class Simulation {
         host.protocol = Plan.any(random, plan.protocol(), Protocol.VERSION);
         cluster.boot(host);
         cluster.deliver(host, new Input.OwnAddresses(Set.of(host.toString())));
-        processes.put(host, new SimProcess(this, host));
+        processes.put(host, new NodeProcess(this, host));
     }
 
     /** In a large cluster, only some nodes have work. */
-    boolean has(Plan.Work work, SimHost host) {
-        return plan.work().contains(work) && host.number() % (1 + plan.size() / 5) == 0;
+    @Override
+    boolean has(Plan.Work kind, SimHost host) {
+        return plan.work().contains(kind) && host.number() % (1 + plan.size() / 5) == 0;
     }
 
-    SimProcess process(SimHost host) {
+    NodeProcess process(SimHost host) {
         return processes.get(host);
     }
 
@@ -138,7 +137,42 @@ final class Simulation {
                 .toList();
     }
 
-    <T> T any(List<T> values) {
-        return values.get(random.nextInt(values.size()));
+    @Override
+    boolean haveFaultsEnded() {
+        return faults.haveEnded;
+    }
+
+    @Override
+    long grantedUntilNanos(long token) {
+        return leases.grantedUntilNanos(token);
+    }
+
+    /** A cluster that is cut off as a whole works beside its successor, unless it stops itself or needs the database. */
+    @Override
+    boolean areExclusive(Epoch one, Epoch other) {
+        if (cluster.hasDiverged || one.equals(other)) {
+            return !cluster.hasDiverged;
+        }
+        if (one.isAfter(other)) {
+            return areExclusive(other, one);
+        }
+        return !faults.hasRestored
+                && (plan.discovery() == Plan.Discovery.RECOVERING
+                        || (plan.reliesOnDatabase() && !durability.wasCutOff(one, other)));
+    }
+
+    /** A new epoch skips the due times before its beginning, by its own clock. */
+    @Override
+    boolean shareDueTimes(Epoch one, Epoch other) {
+        return areExclusive(one, other) && (one.equals(other) || (plan.reliesOnDatabase() && hasCorrectClocks()));
+    }
+
+    @Override
+    boolean areTokensUnique() {
+        return !faults.hasLostEpoch && (!cluster.hasDiverged || hasCorrectClocks());
+    }
+
+    private boolean hasCorrectClocks() {
+        return !plan.faults().contains(Faults.Kind.CLOCK_JUMP);
     }
 }

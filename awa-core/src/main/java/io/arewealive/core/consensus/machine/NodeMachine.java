@@ -59,6 +59,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
@@ -253,6 +254,16 @@ public final class NodeMachine {
     /** Returns the state of Raft after the last step. */
     public RaftView raft() {
         return context.raft();
+    }
+
+    /** Returns the epoch to which {@link #raft} belongs. */
+    public Epoch epoch() {
+        return context.epoch();
+    }
+
+    /** Returns when this node, as the leader, expires a lease that is not renewed again. */
+    public OptionalLong leaseEndNanos(long lease) {
+        return leaseExpiry.endNanos(lease);
     }
 
     private void updateFreshness() {

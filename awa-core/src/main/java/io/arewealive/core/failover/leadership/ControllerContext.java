@@ -10,7 +10,6 @@ import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -40,11 +39,9 @@ public record ControllerContext(
         return MajorityClock.timeAt(snapshot.get(), nanos.getAsLong(), wall.get());
     }
 
-    /** Submits a write, and waits for its outcome. */
-    Outcome write(KvWrite write, Duration timeout) {
-        var reply = new CompletableFuture<Outcome>();
-        store.submit(new Command.Write(write), timeout, reply::complete);
-        return reply.join();
+    /** Submits a write, and returns immediately. */
+    void write(KvWrite write, Duration timeout, Consumer<Outcome> then) {
+        store.submit(new Command.Write(write), timeout, then);
     }
 
     boolean hasQuorum() {

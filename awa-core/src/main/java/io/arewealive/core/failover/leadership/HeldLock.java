@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A lock as its holder sees it: until when it counts as held. Thread-safe. */
@@ -19,6 +18,7 @@ final class HeldLock implements ClusterLock {
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
 
     private final ControllerContext context;
+    private final CallerWaits waits;
     private final LockLease lease;
     private final LockReleases releases;
     private final long requestedNanos;
@@ -34,7 +34,8 @@ final class HeldLock implements ClusterLock {
 
     private boolean isExtending;
 
-    HeldLock(ControllerContext context, LockLease lease, LockReleases releases) {
+    HeldLock(ControllerContext context, CallerWaits waits, LockLease lease, LockReleases releases) {
+        this.waits = waits;
         this.context = context;
         this.lease = lease;
         this.releases = releases;
@@ -57,7 +58,8 @@ final class HeldLock implements ClusterLock {
     boolean renewIfLate(Duration atMost, Duration timeout) {
         long sentNanos = nowNanos();
         if (sentNanos - requestedNanos >= atMost.toNanos() / LockedTask.RENEWALS_PER_LEASE) {
-            if (!context.write(new KvWrite.Renew(token()), leftOf(timeout, requestedNanos))
+            if (!waits.outcomeOf(
+                            then -> context.write(new KvWrite.Renew(token()), leftOf(timeout, requestedNanos), then))
                     .isDone()) {
                 return false;
             }
@@ -103,13 +105,14 @@ final class HeldLock implements ClusterLock {
 
     private boolean replaceLease(Duration atMost, long sentNanos) {
         if (lease.isInDoubt()) {
-            Outcome earlier = await(lease::resolve);
+            Outcome earlier = waits.outcomeOf(lease::resolve);
             if (lease.isInDoubt() || lease.isGone()) {
                 return notExtended(earlier);
             }
         }
 
-        Outcome outcome = await(then -> lease.replace(atMost, leftOf(LockLease.WRITE_TIMEOUT, sentNanos), then));
+        Outcome outcome =
+                waits.outcomeOf(then -> lease.replace(atMost, leftOf(LockLease.WRITE_TIMEOUT, sentNanos), then));
         if (!outcome.isDone()) {
             return notExtended(outcome);
         }
@@ -162,12 +165,6 @@ final class HeldLock implements ClusterLock {
     /** Throws {@link IllegalArgumentException} if no lock can last this long. */
     static Duration requireTime(Duration time) {
         return new KvWrite.Grant(time).timeToLive();
-    }
-
-    static Outcome await(Consumer<Consumer<Outcome>> write) {
-        var reply = new CompletableFuture<Outcome>();
-        write.accept(reply::complete);
-        return reply.join();
     }
 
     private void confirmed(long sentNanos, Duration atMost) {

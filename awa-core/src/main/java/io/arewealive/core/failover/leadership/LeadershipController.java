@@ -131,7 +131,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 this::submit,
                 (command, then) -> context.store().submit(command, JobDecision.WRITE_TIMEOUT, then),
                 context::clusterTime);
-        this.locks = new NodeLocks(context, startup, () -> submit(() -> {}));
+        this.locks = new NodeLocks(context, new CallerWaits(), startup, () -> submit(() -> {}));
         this.drivers = new Drivers(this, threads, context);
         this.thread = threads.restarting("awa-leadership-" + threads.node(), this::run);
         context.records().addListener(() -> LockSupport.unpark(thread));

@@ -12,7 +12,6 @@ import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The place of one caller among those that wait for a lock: a record with a lease, in the order of revisions. It only provides fairness; the
@@ -27,15 +26,18 @@ final class LockQueue implements AutoCloseable {
     private static final Duration RENEWAL = Duration.ofSeconds(2);
 
     private final ControllerContext context;
+    private final CallerWaits waits;
     private final String lock;
     private final String ticket;
     private Optional<Outcome.Done> place = Optional.empty();
     private long renewalNanos;
 
-    LockQueue(ControllerContext context, String lock) {
+    /** @param request distinguishes the callers on this node */
+    LockQueue(ControllerContext context, CallerWaits waits, String lock, String request) {
+        this.waits = waits;
         this.context = context;
         this.lock = lock;
-        this.ticket = lock + "/" + UUID.randomUUID();
+        this.ticket = lock + "/" + context.snapshot().get().status().viewerId() + "." + request;
         this.renewalNanos = context.nanos().getAsLong();
     }
 
@@ -69,7 +71,7 @@ final class LockQueue implements AutoCloseable {
     }
 
     private Outcome write(KvWrite write) {
-        return context.write(write, RENEWAL);
+        return waits.outcomeOf(then -> context.write(write, RENEWAL, then));
     }
 
     @Override

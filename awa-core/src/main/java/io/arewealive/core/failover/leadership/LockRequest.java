@@ -7,21 +7,21 @@ import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.part.Registration;
+import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Acquires a lock, at once or by waiting for it. Logs at most one warning for each call. */
 record LockRequest(
         ControllerContext context,
+        CallerWaits waits,
         StartupWait startup,
         LockReleases releases,
-        Supplier<HeldLock> newLock,
+        Supplier<String> newId,
         String name,
         Duration atMost) {
 
@@ -61,12 +61,12 @@ record LockRequest(
     LockAttempt await(Duration timeout, Runnable requireOpen) throws InterruptedException {
         long deadlineNanos = nowNanos() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
 
-        try (var queue = new LockQueue(context, name)) {
+        try (var queue = new LockQueue(context, waits, name, newId.get())) {
             LockAttempt attempt = writeIfFirst(queue);
             while (attempt.acquired().isEmpty() && deadlineNanos - nowNanos() > 0) {
                 do {
                     queue.keepPlace();
-                    TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL_NANOS);
+                    waits.sleep(POLL_INTERVAL_NANOS);
                     requireOpen.run();
                 } while (!appearsAvailable() && deadlineNanos - nowNanos() > 0);
                 attempt = writeIfFirst(queue);
@@ -99,27 +99,20 @@ record LockRequest(
         CompletableFuture<?> released = releases.of(name);
         boolean wasReleasing = !released.isDone();
         LockAttempt attempt = writeOnce(timeout);
-        if (wasReleasing && attempt instanceof LockAttempt.LockedElsewhere && completes(released, deadlineNanos)) {
+        if (wasReleasing
+                && attempt instanceof LockAttempt.LockedElsewhere
+                && waits.completes(released, deadlineNanos - nowNanos())) {
             return writeOnce(Duration.ofNanos(Math.max(POLL_INTERVAL_NANOS, deadlineNanos - nowNanos())));
         }
         return attempt;
     }
 
-    private boolean completes(Future<?> future, long deadlineNanos) {
-        try {
-            future.get(deadlineNanos - nowNanos(), TimeUnit.NANOSECONDS);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        } catch (ExecutionException | TimeoutException e) {
-            return false;
-        }
-    }
-
     private LockAttempt writeOnce(Duration timeout) {
-        HeldLock lock = newLock.get();
-        Outcome outcome = HeldLock.await(then -> lock.acquire(atMost, timeout, then));
+        ClusterStatus status = context.snapshot().get().status();
+        var holder = new LeadershipRecords.LockHolder(
+                status.viewerId(), status.viewer(), context.wall().get(), newId.get(), OptionalLong.empty());
+        var lock = new HeldLock(context, waits, new LockLease(context, name, holder), releases);
+        Outcome outcome = waits.outcomeOf(then -> lock.acquire(atMost, timeout, then));
         if (outcome.isDone()) {
             if (lock.renewIfLate(atMost, timeout)) {
                 return new LockAttempt.Acquired(lock);

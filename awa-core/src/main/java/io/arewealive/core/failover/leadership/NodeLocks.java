@@ -1,11 +1,8 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.part.Registration;
-import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class NodeLocks {
 
     private final ControllerContext context;
+    private final CallerWaits waits;
     private final StartupWait startup;
     private final Runnable wake;
     private final LockReleases releases;
@@ -24,7 +22,8 @@ final class NodeLocks {
     private volatile boolean isClosing;
 
     /** @param wake requests calls of {@link #tick} and {@link #isDone} */
-    NodeLocks(ControllerContext node, StartupWait startup, Runnable wake) {
+    NodeLocks(ControllerContext node, CallerWaits waits, StartupWait startup, Runnable wake) {
+        this.waits = waits;
         this.startup = startup;
         this.wake = wake;
         this.context = node.withStore((earlier, command, timeout, then) -> {
@@ -41,18 +40,12 @@ final class NodeLocks {
     }
 
     LockRequest request(String name, Duration atMost) {
-        return new LockRequest(context, startup, releases, () -> newLock(name), name, HeldLock.requireTime(atMost));
+        return new LockRequest(
+                context, waits, startup, releases, this::newRequestId, name, HeldLock.requireTime(atMost));
     }
 
-    HeldLock newLock(String name) {
-        ClusterStatus status = context.snapshot().get().status();
-        var holder = new LockHolder(
-                status.viewerId(),
-                status.viewer(),
-                context.wall().get(),
-                context.incarnation() + "." + lastRequest.incrementAndGet(),
-                OptionalLong.empty());
-        return new HeldLock(context, new LockLease(context, name, holder), releases);
+    private String newRequestId() {
+        return context.incarnation() + "." + lastRequest.incrementAndGet();
     }
 
     /** Renews the lock of a task until the result is closed. */

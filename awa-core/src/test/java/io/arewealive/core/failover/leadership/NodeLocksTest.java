@@ -67,6 +67,7 @@ class NodeLocksTest {
     private final NodeLocks locks = new NodeLocks(
             new ControllerContext(
                     1, () -> node, null, this::submit, Optional.empty(), () -> nanos, () -> Instant.EPOCH),
+            new CallerWaits(),
             StartupWait.none(),
             () -> {});
 

@@ -132,6 +132,12 @@ public final class LeaseExpiry implements MachinePart {
         return true;
     }
 
+    /** Returns when this node expires a lease at the earliest, unless it is that of a lock. */
+    public OptionalLong endNanos(long lease) {
+        Due due = byLease.get(lease);
+        return isLeader && due != null ? OptionalLong.of(due.atNanos()) : OptionalLong.empty();
+    }
+
     /** Handles the report that precedes a vote for this node. */
     void silenceReported(NodeId voter, LeaseMessage.LeaderSilence silence) {
         silences.reported(voter, silence);

@@ -1,0 +1,35 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.command.Outcome;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** Every way in which the caller of a lock waits. Simulations replace them to wait in virtual time. */
+class CallerWaits {
+    /** Starts a write, and waits for its outcome, which arrives within its timeout. */
+    Outcome outcomeOf(Consumer<Consumer<Outcome>> write) {
+        var reply = new CompletableFuture<Outcome>();
+        write.accept(reply::complete);
+        return reply.join();
+    }
+
+    /** Returns whether the future has completed in time. */
+    boolean completes(CompletableFuture<?> future, long nanos) {
+        try {
+            future.get(nanos, TimeUnit.NANOSECONDS);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
+        }
+    }
+
+    void sleep(long nanos) throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(nanos);
+    }
+}

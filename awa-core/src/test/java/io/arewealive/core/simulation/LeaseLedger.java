@@ -1,0 +1,145 @@
+package io.arewealive.core.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.machine.NodeMachine;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.leadership.SimLocks;
+import io.arewealive.kv.KvChange;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Records for how long the cluster has granted each lease, and checks that it keeps to that, even if the holder has ended. */
+final class LeaseLedger {
+    private final Simulation simulation;
+
+    /** The longest time that was requested together with each record. */
+    private final Map<KvValue, Long> requestedNanos = new HashMap<>();
+
+    private final Map<Long, Lease> leases = new HashMap<>();
+    private final Map<Long, Lease> current = new TreeMap<>();
+    private final Map<Long, Long> grantedUntilByToken = new HashMap<>();
+
+    private static final class Lease {
+        private final Epoch epoch;
+        private final long token;
+        private long durationNanos;
+        private long promisedUntilNanos;
+        private long endedNanos = Long.MAX_VALUE;
+        private boolean hasExpired;
+
+        Lease(Epoch epoch, long token, long durationNanos) {
+            this.epoch = epoch;
+            this.token = token;
+            this.durationNanos = durationNanos;
+        }
+    }
+
+    LeaseLedger(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    long grantedUntilNanos(long token) {
+        return grantedUntilByToken.getOrDefault(token, 0L);
+    }
+
+    /** Reports a command. The result takes its outcome. */
+    Consumer<Outcome> requested(Command command) {
+        long sent = simulation.cluster.nanos();
+        if (command.isRenewal()) {
+            return outcome -> command.renewedLeases().stream()
+                    .filter(any -> outcome.isDone())
+                    .forEach(number -> confirmed(leases.get(number), sent));
+        }
+        List<KvWrite> writes = writesOf(command);
+        if (writes.isEmpty() || !(writes.get(0) instanceof KvWrite.Grant grant)) {
+            return outcome -> {};
+        }
+        long nanos = grant.timeToLive().toNanos();
+        for (KvWrite write : writes) {
+            if (write instanceof KvWrite.Put put) {
+                requestedNanos.merge(put.value(), nanos, Math::max);
+            }
+        }
+        return outcome -> {
+            if (outcome instanceof Outcome.Done done && leases.containsKey(done.lease())) {
+                leases.get(done.lease()).durationNanos = nanos;
+                confirmed(leases.get(done.lease()), sent);
+            }
+        };
+    }
+
+    private static List<KvWrite> writesOf(Command command) {
+        if (command instanceof Command.WriteAndPublish both) {
+            return writesOf(new Command.Write(both.write()));
+        }
+        return command instanceof Command.Write write && write.write() instanceof KvWrite.All all
+                ? all.writes()
+                : List.of();
+    }
+
+    /** The store counts whole milliseconds. */
+    private void confirmed(Lease lease, long sentNanos) {
+        grantedUntilByToken.merge(lease.token, sentNanos + lease.durationNanos, Math::max);
+        lease.promisedUntilNanos =
+                Math.max(lease.promisedUntilNanos, sentNanos + lease.durationNanos - Simulation.MILLI);
+        check(lease, sentNanos <= lease.endedNanos, "it is renewed after its end");
+        checkExpiry(lease);
+    }
+
+    /** Reports the first application of a change on any node. */
+    void changed(Epoch epoch, KvChange change) {
+        if (change.lease() == 0 || change.key().startsWith(KvKeys.OWN + KvState.LOCK_ENDS)) {
+            return;
+        }
+        long now = simulation.cluster.nanos();
+        Lease lease = leases.get(change.lease());
+        if (change.value().filter(requestedNanos::containsKey).isPresent()
+                && (lease == null || !simulation.areTokensUnique())) {
+            lease = new Lease(
+                    epoch,
+                    SimLocks.tokenOf(change),
+                    requestedNanos.get(change.value().get()));
+            leases.put(change.lease(), lease);
+            current.put(change.lease(), lease);
+            grantedUntilByToken.merge(lease.token, now + lease.durationNanos, Math::max);
+        } else if (change.value().isEmpty() && lease != null) {
+            simulation.work.leaseEnded(lease.token, epoch);
+            if (epoch.equals(lease.epoch)) {
+                current.remove(change.lease());
+                lease.endedNanos = now;
+                lease.hasExpired = change.cause() == KvChange.Cause.LEASE_EXPIRED;
+                checkExpiry(lease);
+            }
+        }
+    }
+
+    /** Requires that a leader that has applied all committed entries plans to end no lease early. Most would be renewed before it did. */
+    void checkTimers(SimHost leader) {
+        NodeMachine machine = leader.machine.orElseThrow();
+        current.forEach((number, lease) -> machine.leaseEndNanos(number)
+                .ifPresent(end -> check(
+                        lease,
+                        !lease.epoch.equals(machine.epoch()) || leader.trueNanos(end) >= lease.promisedUntilNanos,
+                        "the timer of the leader is too short")));
+    }
+
+    private void checkExpiry(Lease lease) {
+        check(lease, !lease.hasExpired || lease.endedNanos >= lease.promisedUntilNanos, "it has expired");
+    }
+
+    private void check(Lease lease, boolean isKept, String otherwise) {
+        assertTrue(
+                isKept || !simulation.areExclusive(lease.epoch, lease.epoch),
+                () -> "a lease ends before its time: " + lease.token + ", " + otherwise);
+    }
+}
