@@ -1,5 +1,6 @@
 package io.arewealive.test;
 
+import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.kv.KvWrite;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The locks of an in-memory node. Callers hold the node's monitor; the objects that they receive are thread-safe. */
 final class Locks {
@@ -81,12 +83,13 @@ final class Locks {
         private final String name;
         private final long token;
         private long lease;
-        private Instant trustedUntil;
+        private final Instant origin = node.clock.instant();
+        private RenewedLease term;
         private boolean isClosed;
 
         HeldLock(String name, Duration atMost) {
             this.name = name;
-            this.trustedUntil = trustedUntil(atMost);
+            this.term = RenewedLease.granted(nanos(), RenewedLease.Margins.ofLock(atMost));
             replaceLease(atMost);
             this.token = lease;
         }
@@ -98,21 +101,21 @@ final class Locks {
 
         @Override
         public boolean isHeld() {
-            return node.read(() -> !isClosed && node.clock.instant().isBefore(trustedUntil));
+            return node.read(() -> !isClosed && term.isHeld(nanos()));
         }
 
         @Override
         public boolean extend(Duration atMost) {
             return node.compute(() -> {
-                Instant until = trustedUntil(validated(atMost));
-                if (!isHeld() || !until.isAfter(trustedUntil)) {
+                var margins = RenewedLease.Margins.ofLock(validated(atMost));
+                if (!isHeld() || term.covers(nanos(), margins)) {
                     return isHeld();
                 }
                 if (!node.hasQuorum()) {
                     return false;
                 }
                 replaceLease(atMost);
-                trustedUntil = until;
+                term = RenewedLease.granted(nanos(), margins);
                 return true;
             });
         }
@@ -146,8 +149,8 @@ final class Locks {
             lease = store.grantLock(timeToLive, () -> holders.remove(name));
         }
 
-        private Instant trustedUntil(Duration atMost) {
-            return node.clock.instant().plus(atMost.minus(atMost.dividedBy(10)));
+        private long nanos() {
+            return TimeUnit.NANOSECONDS.convert(Duration.between(origin, node.clock.instant()));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.arewealive.core.failover.leadership;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.function.Consumer;
 final class HeldLock implements ClusterLock {
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
-    private static final int TENTHS = 10;
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
 
     private final ControllerContext context;
@@ -26,28 +26,27 @@ final class HeldLock implements ClusterLock {
     /** Held during an extension, for which a close does not wait. */
     private final Object extension = new Object();
 
-    private volatile long confirmedNanos;
-    private volatile long untilNanos;
+    /** Replaced after each confirmed request, and not changed once other threads can see it. */
+    private volatile RenewedLease term;
 
     /** Present once the lock is closed. */
     private volatile OptionalLong endNanos = OptionalLong.empty();
 
     private boolean isExtending;
 
-    HeldLock(ControllerContext context, CallerWaits waits, LockLease lease, LockReleases releases) {
+    HeldLock(ControllerContext context, CallerWaits waits, LockLease lease, LockReleases releases, Duration atMost) {
         this.waits = waits;
         this.context = context;
         this.lease = lease;
         this.releases = releases;
         this.requestedNanos = context.nanos().getAsLong();
+        this.term = new RenewedLease(requestedNanos, RenewedLease.Margins.ofLock(atMost));
     }
 
     /** Requests the lock. It may be used only after this has succeeded; otherwise it is closed. */
     void acquire(Duration atMost, Duration timeout, Consumer<Outcome> then) {
         lease.grant(atMost, timeout, outcome -> {
-            if (outcome.isDone()) {
-                confirmed(requestedNanos, atMost);
-            } else {
+            if (!answered(requestedNanos, atMost, outcome)) {
                 close();
             }
             then.accept(outcome);
@@ -57,20 +56,17 @@ final class HeldLock implements ClusterLock {
     /** Renews a lock whose grant has taken a fifth of its time or more, as during an election. Returns whether the caller can use it. */
     boolean renewIfLate(Duration atMost, Duration timeout) {
         long sentNanos = nowNanos();
-        if (sentNanos - requestedNanos >= atMost.toNanos() / LockedTask.RENEWALS_PER_LEASE) {
-            if (!waits.outcomeOf(
-                            then -> context.write(new KvWrite.Renew(token()), leftOf(timeout, requestedNanos), then))
-                    .isDone()) {
-                return false;
-            }
-            confirmed(sentNanos, atMost);
+        if (term.isRenewalDue(sentNanos)) {
+            Outcome outcome = waits.outcomeOf(
+                    then -> context.write(new KvWrite.Renew(token()), leftOf(timeout, requestedNanos), then));
+            return answered(sentNanos, atMost, outcome) && isHeld();
         }
         return isHeld();
     }
 
     /** Returns when the latest confirmed request was sent. */
     long confirmedNanos() {
-        return confirmedNanos;
+        return term.confirmedNanos();
     }
 
     @Override
@@ -82,7 +78,7 @@ final class HeldLock implements ClusterLock {
     public boolean isHeld() {
         return endNanos.isEmpty()
                 && !lease.isGone()
-                && nowNanos() - untilNanos < 0
+                && term.isHeld(nowNanos())
                 && !context.snapshot().get().keys().freshness().isLeaseLost(requestedNanos);
     }
 
@@ -92,7 +88,7 @@ final class HeldLock implements ClusterLock {
         synchronized (extension) {
             long sentNanos = nowNanos();
             // A shorter lease with an unknown outcome could end while this node relies on the previous one.
-            if (sentNanos + tenureNanos(atMost) - untilNanos <= 0 || !beginExtension()) {
+            if (term.covers(sentNanos, RenewedLease.Margins.ofLock(atMost)) || !beginExtension()) {
                 return isHeld();
             }
             try {
@@ -113,11 +109,7 @@ final class HeldLock implements ClusterLock {
 
         Outcome outcome =
                 waits.outcomeOf(then -> lease.replace(atMost, leftOf(LockLease.WRITE_TIMEOUT, sentNanos), then));
-        if (!outcome.isDone()) {
-            return notExtended(outcome);
-        }
-        confirmed(sentNanos, atMost);
-        return true;
+        return answered(sentNanos, atMost, outcome) || notExtended(outcome);
     }
 
     private Duration leftOf(Duration timeout, long sinceNanos) {
@@ -167,13 +159,14 @@ final class HeldLock implements ClusterLock {
         return new KvWrite.Grant(time).timeToLive();
     }
 
-    private void confirmed(long sentNanos, Duration atMost) {
-        confirmedNanos = sentNanos;
-        untilNanos = sentNanos + tenureNanos(atMost);
-    }
-
-    private static long tenureNanos(Duration atMost) {
-        return atMost.toNanos() / TENTHS * (TENTHS - 1);
+    /** Returns whether a request for this time is confirmed. The former term applies otherwise. */
+    private boolean answered(long sentNanos, Duration atMost, Outcome outcome) {
+        var next = new RenewedLease(sentNanos, RenewedLease.Margins.ofLock(atMost));
+        next.answered(next.requestSent(sentNanos), outcome);
+        if (next.isConfirmed()) {
+            term = next;
+        }
+        return next.isConfirmed();
     }
 
     private long nowNanos() {

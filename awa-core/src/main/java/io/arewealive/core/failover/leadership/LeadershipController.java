@@ -9,7 +9,6 @@ import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.Decision;
-import io.arewealive.core.failover.rules.LeadershipEnd;
 import io.arewealive.core.failover.rules.LeadershipRules;
 import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.failover.schedule.JobDecision;
@@ -546,7 +545,7 @@ public final class LeadershipController implements Failover, AutoCloseable {
                 pendingFacts.add(() -> {}); // triggers another evaluation
             } else {
                 part.lost(stop.token());
-                if (!stop.why().equals(LeadershipEnd.RELEASED.text())) {
+                if (!stop.isResignation()) {
                     LOG.info("node={} no longer leads {}: {}", threads.node(), stop.name(), stop.why());
                 }
             }

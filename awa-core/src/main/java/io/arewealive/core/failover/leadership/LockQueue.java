@@ -1,8 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.command.Outcome;
-import io.arewealive.command.Refusal;
-import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.kv.KvWrite;
@@ -25,12 +24,14 @@ final class LockQueue implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(6);
     private static final Duration RENEWAL = Duration.ofSeconds(2);
 
+    private static final RenewedLease.Margins MARGINS = new RenewedLease.Margins(LEASE, RENEWAL, RENEWAL);
+
     private final ControllerContext context;
     private final CallerWaits waits;
     private final String lock;
     private final String ticket;
     private Optional<Outcome.Done> place = Optional.empty();
-    private long renewalNanos;
+    private RenewedLease lease;
 
     /** @param request distinguishes the callers on this node */
     LockQueue(ControllerContext context, CallerWaits waits, String lock, String request) {
@@ -38,17 +39,18 @@ final class LockQueue implements AutoCloseable {
         this.context = context;
         this.lock = lock;
         this.ticket = lock + "/" + context.snapshot().get().status().viewerId() + "." + request;
-        this.renewalNanos = context.nanos().getAsLong();
+        this.lease = new RenewedLease(context.nanos().getAsLong(), MARGINS);
     }
 
     /** Takes a place, or renews it when that is due. A caller whose place has expired goes to the end. */
     void keepPlace() {
         ClusterStatus status = context.snapshot().get().status();
-        if (context.nanos().getAsLong() - renewalNanos < 0 || !status.quorum()) {
+        if (!lease.isRenewalDue(context.nanos().getAsLong()) || !status.quorum()) {
             return;
         }
-        renewalNanos = context.nanos().getAsLong() + RENEWAL.toNanos();
-        if (place.isEmpty() || write(new KvWrite.Renew(place.get().lease())).isRefused(Refusal.LEASE_GONE)) {
+        place.ifPresent(taken -> write(new KvWrite.Renew(taken.lease())));
+        if (!lease.isConfirmed()) {
+            lease = new RenewedLease(context.nanos().getAsLong(), MARGINS);
             var entry = new KvWrite.Set(WAITERS.key(ticket), WAITERS.write(status.viewerId()), KvWrite.NEW_LEASE);
             Outcome outcome = write(new KvWrite.All(List.of(new KvWrite.Grant(LEASE), entry)));
             place = outcome instanceof Outcome.Done done ? Optional.of(done) : Optional.empty();
@@ -71,16 +73,19 @@ final class LockQueue implements AutoCloseable {
     }
 
     private Outcome write(KvWrite write) {
-        return waits.outcomeOf(then -> context.write(write, RENEWAL, then));
+        RenewedLease.Ticket sent = lease.requestSent(context.nanos().getAsLong());
+        Outcome outcome = waits.outcomeOf(then -> context.write(write, RENEWAL, then));
+        lease.answered(sent, outcome);
+        return outcome;
     }
 
     @Override
     public void close() {
         // A write with an unknown outcome may have taken a place, too.
-        long lease = place.map(Outcome.Done::lease)
+        long number = place.map(Outcome.Done::lease)
                 .orElseGet(() -> context.records().snapshot().lease(WAITERS, ticket));
-        if (lease != 0) {
-            context.store().submit(new Command.Write(new KvWrite.Revoke(lease)), LEASE, outcome -> {});
+        if (number != 0) {
+            context.write(new KvWrite.Revoke(number), LEASE, outcome -> {});
         }
     }
 }

@@ -111,7 +111,7 @@ record LockRequest(
         ClusterStatus status = context.snapshot().get().status();
         var holder = new LeadershipRecords.LockHolder(
                 status.viewerId(), status.viewer(), context.wall().get(), newId.get(), OptionalLong.empty());
-        var lock = new HeldLock(context, waits, new LockLease(context, name, holder), releases);
+        var lock = new HeldLock(context, waits, new LockLease(context, name, holder), releases, atMost);
         Outcome outcome = waits.outcomeOf(then -> lock.acquire(atMost, timeout, then));
         if (outcome.isDone()) {
             if (lock.renewIfLate(atMost, timeout)) {

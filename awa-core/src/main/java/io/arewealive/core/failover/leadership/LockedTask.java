@@ -1,9 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.command.Outcome;
-import io.arewealive.command.Refusal;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.kv.KvWrite;
@@ -12,8 +10,6 @@ import java.time.Duration;
 /** A task under a lock, which the thread of the controller renews meanwhile. Thread-safe. */
 final class LockedTask {
 
-    static final int RENEWALS_PER_LEASE = 5;
-
     private final ControllerContext context;
     private final String name;
     private final long token;
@@ -21,7 +17,6 @@ final class LockedTask {
     private final RenewedLease lease;
     private final Thread caller = Thread.currentThread();
     private final int earlierInterruptions = Threads.interruptions() - (caller.isInterrupted() ? 1 : 0);
-    private boolean isGone;
     private boolean isLost;
     private boolean hasEnded;
 
@@ -31,8 +26,7 @@ final class LockedTask {
         this.name = name;
         this.token = token;
         this.requestedNanos = requestedNanos;
-        this.lease = new RenewedLease(
-                requestedNanos, atMost.minus(atMost.dividedBy(10)), atMost.dividedBy(RENEWALS_PER_LEASE));
+        this.lease = RenewedLease.granted(requestedNanos, RenewedLease.Margins.ofLock(atMost));
     }
 
     void run(LeaderTask task) throws Exception {
@@ -61,30 +55,19 @@ final class LockedTask {
 
     /** Renews the lock or interrupts the task if that is due. Returns when to call this again. */
     synchronized long tick(long nowNanos) {
-        if (isGone
-                || !lease.isCertainAt(nowNanos)
+        if (!lease.isHeld(nowNanos)
                 || context.snapshot().get().keys().freshness().isLeaseLost(requestedNanos)) {
             interrupt();
         }
-        if (isGone) {
-            return Long.MAX_VALUE;
-        }
-        if (lease.takeRenewal(nowNanos)) {
-            context.store()
-                    .submit(
-                            new Command.Write(new KvWrite.Renew(token)),
-                            LockLease.WRITE_TIMEOUT,
-                            outcome -> answered(outcome, nowNanos));
+        if (lease.isRenewalDue(nowNanos)) {
+            RenewedLease.Ticket ticket = lease.requestSent(nowNanos);
+            context.write(new KvWrite.Renew(token), LockLease.WRITE_TIMEOUT, outcome -> answered(ticket, outcome));
         }
         return lease.deadlineNanos(nowNanos);
     }
 
-    private synchronized void answered(Outcome outcome, long sentNanos) {
-        if (outcome.isDone()) {
-            lease.renewed(sentNanos);
-        } else if (outcome.isRefused(Refusal.LEASE_GONE)) {
-            isGone = true;
-        }
+    private synchronized void answered(RenewedLease.Ticket ticket, Outcome outcome) {
+        lease.answered(ticket, outcome);
     }
 
     synchronized void interrupt() {

@@ -1,6 +1,8 @@
 package io.arewealive.core.failover.rules;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -10,6 +12,7 @@ final class Candidacies {
     private static final int MAX_PER_WRITE = 200;
 
     private final LeadershipWrites writes;
+    private final Set<String> writing = new HashSet<>();
     private final SortedMap<String, Candidate> entering = new TreeMap<>();
     private final SortedMap<String, Candidate> withdrawing = new TreeMap<>();
 
@@ -18,29 +21,34 @@ final class Candidacies {
     }
 
     /** Creates, updates or deletes a record. The write may wait for {@link #flush}. */
-    void update(HeldLeadership leadership, TaskFailures failures, ClusterSnapshot snapshot, long nowNanos) {
-        if (!snapshot.complete() || !snapshot.quorum() || leadership.isWritingCandidacy) {
+    void update(LocalCandidate candidate, TaskFailures failures, ClusterSnapshot snapshot, long nowNanos) {
+        if (!snapshot.complete() || !snapshot.quorum() || writing.contains(candidate.name())) {
             return;
         }
-        Optional<Candidate> written = findRecord(leadership, snapshot);
+        Optional<Candidate> written = findRecord(candidate, snapshot);
         var wanted = new Candidate(
                 snapshot.self(),
                 snapshot.name(),
-                leadership.priority,
-                leadership.hasWork,
-                leadership.group,
-                failures.of(leadership),
-                failures.formerOf(leadership));
-        if (leadership.isCandidate && !written.equals(Optional.of(wanted))) {
-            leadership.isWritingCandidacy = true;
-            entering.put(leadership.name, wanted);
-        } else if (!leadership.isCandidate && written.isPresent()) {
-            leadership.isWritingCandidacy = true;
-            withdrawing.put(leadership.name, written.get());
+                candidate.priority(),
+                candidate.hasWork(),
+                candidate.group(),
+                failures.of(candidate),
+                failures.formerOf(candidate));
+        if (candidate.isEntered() && !written.equals(Optional.of(wanted))) {
+            writing.add(candidate.name());
+            entering.put(candidate.name(), wanted);
+        } else if (!candidate.isEntered() && written.isPresent()) {
+            writing.add(candidate.name());
+            withdrawing.put(candidate.name(), written.get());
         }
         if (entering.size() + withdrawing.size() == MAX_PER_WRITE) {
             flush(nowNanos);
         }
+    }
+
+    /** The write for these leaderships has an outcome. */
+    void written(Set<String> names) {
+        names.forEach(writing::remove);
     }
 
     void flush(long nowNanos) {
@@ -59,12 +67,12 @@ final class Candidacies {
     }
 
     /** Returns whether there is no record, and none is being written. */
-    static boolean isWithdrawn(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        return findRecord(leadership, snapshot).isEmpty() && !leadership.isWritingCandidacy;
+    boolean isWithdrawn(LocalCandidate candidate, ClusterSnapshot snapshot) {
+        return findRecord(candidate, snapshot).isEmpty() && !writing.contains(candidate.name());
     }
 
-    private static Optional<Candidate> findRecord(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        for (Candidate each : snapshot.leadershipState(leadership.name).candidates()) {
+    private static Optional<Candidate> findRecord(LocalCandidate candidate, ClusterSnapshot snapshot) {
+        for (Candidate each : snapshot.leadershipState(candidate.name()).candidates()) {
             if (each.node().equals(snapshot.self())) {
                 return Optional.of(each);
             }

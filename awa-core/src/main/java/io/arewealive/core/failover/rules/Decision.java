@@ -59,5 +59,5 @@ public sealed interface Decision {
      * This node is no longer the leader. {@link LeadershipRules#stopped} must be called when everything on this node has been notified and
      * has stopped.
      */
-    record Stop(String name, long token, String why) implements Decision {}
+    record Stop(String name, long token, String why, boolean isResignation) implements Decision {}
 }

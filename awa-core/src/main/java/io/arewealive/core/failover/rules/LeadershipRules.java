@@ -2,9 +2,9 @@ package io.arewealive.core.failover.rules;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
-import io.arewealive.command.Refusal;
 import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.rules.HeldLeadership.Resignation;
 import io.arewealive.core.failover.rules.HeldLeadership.Stage;
 import io.arewealive.core.failover.rules.OrphanedLeases.OrphanedLease;
 import java.time.Duration;
@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,36 +96,31 @@ public final class LeadershipRules {
 
     /** Makes this node a candidate, or changes its options. */
     public void enter(String name, int priority, boolean preempt) {
-        HeldLeadership leadership =
-                leaderships.computeIfAbsent(name, unused -> new HeldLeadership(name, priority, preempt, timing));
-        leadership.priority = priority;
-        leadership.preempt = preempt;
-        leadership.isResigning |= !leadership.isCandidate
-                && leadership.stage == Stage.HOLDING; // the former listeners are notified of the loss first
-        leadership.hasWork &= leadership.isCandidate;
-        leadership.isCandidate = true;
+        HeldLeadership leadership = leaderships.computeIfAbsent(name, unused -> new HeldLeadership(name, timing));
+        if (!leadership.candidate.isEntered() && leadership.stage() == Stage.HOLDING) {
+            leadership.resign(Resignation.REQUESTED); // the former listeners are notified of the loss first
+        }
+        leadership.candidate.enter(priority, preempt);
     }
 
     /** Sets the balancing group of a leadership; empty for none. */
     public void setGroup(String name, String group) {
-        find(name, unused -> true).ifPresent(leadership -> leadership.group = group);
+        findCandidate(name).ifPresent(candidate -> candidate.setGroup(group));
     }
 
     /** Sets whether a task or a driver on this node needs this leadership. While such a node is online, others are not elected. */
     public void hasWork(String name, boolean now) {
-        find(name, unused -> true).ifPresent(leadership -> leadership.hasWork = now);
+        findCandidate(name).ifPresent(candidate -> candidate.setWork(now));
     }
 
     /** Sets for how long the lease is renewed while tasks stop after a resignation or withdrawal. */
     public void setStopTimeout(String name, Duration time) {
-        find(name, unused -> true).ifPresent(leadership -> leadership.stopTimeoutNanos = time.toNanos());
+        findCandidate(name).ifPresent(candidate -> candidate.setStopTimeout(time));
     }
 
     /** Extends the time that hooks and packages on this node may take to stop then. The lease is renewed for that long. */
     public void extendHandover(String name, Duration handover) {
-        find(name, unused -> true)
-                .ifPresent(leadership ->
-                        leadership.handoverNanos = Math.max(leadership.handoverNanos, handover.toNanos()));
+        findCandidate(name).ifPresent(candidate -> candidate.extendHandover(handover));
     }
 
     /**
@@ -135,10 +131,7 @@ public final class LeadershipRules {
      *     given up first
      */
     public void setExternalStop(String name, Supplier<String> proof, Duration stop) {
-        find(name, unused -> true).ifPresent(leadership -> {
-            leadership.exitProofDigest = proof;
-            leadership.stopNanos = stop.toNanos();
-        });
+        findCandidate(name).ifPresent(candidate -> candidate.setExternalStop(proof, stop));
     }
 
     /**
@@ -146,39 +139,39 @@ public final class LeadershipRules {
      * with proof that the holder has ended.
      */
     public void freeze(String name, boolean frozen) {
-        find(name, unused -> true).ifPresent(leadership -> leadership.frozen = frozen);
+        findCandidate(name).ifPresent(candidate -> candidate.setFreezing(frozen));
     }
 
     /** Withdraws the candidacy of this node. */
     public void withdraw(String name) {
-        find(name, unused -> true).ifPresent(leadership -> leadership.isCandidate = false);
+        findCandidate(name).ifPresent(candidate -> candidate.withdraw());
     }
 
     /** Hands the leadership over, if this node holds it. This node does not claim it again before the pause is over. */
     public void resign(String name, Duration pause, long nanos) {
-        find(name, leadership -> leadership.stage == Stage.HOLDING).ifPresent(leadership -> {
-            leadership.isResigning = true;
-            leadership.pausedUntil = Optional.of(nanos + pause.toNanos());
+        find(name, leadership -> leadership.stage() == Stage.HOLDING).ifPresent(leadership -> {
+            leadership.resign(Resignation.REQUESTED);
+            leadership.pauseUntil(nanos + pause.toNanos());
         });
     }
 
     /** Hands the leadership over like {@link #resign}, because its task has failed. */
     public void taskFailed(String name, String failure, Duration pause, long nanos) {
         resign(name, pause, nanos);
-        find(name, leadership -> leadership.stage == Stage.HOLDING).ifPresent(leadership -> {
-            leadership.hasTaskFailed = true;
-            failures.add(leadership, failure, nanos);
+        find(name, leadership -> leadership.stage() == Stage.HOLDING).ifPresent(leadership -> {
+            leadership.resign(Resignation.TASK_FAILED);
+            failures.add(leadership.candidate, failure, nanos);
         });
     }
 
     /** Reports that everything on this node has been notified of the loss and has stopped. */
     public void stopped(String name, long token, long nanos) {
-        nowNanos = nanos;
-        find(name, leadership -> leadership.stage == Stage.STOPPING && leadership.lease == token)
-                .ifPresent(leadership -> {
-                    leadership.stage = Stage.RELEASING;
-                    leadership.lastAttemptNanos = nowNanos - leadership.renewalNanos();
-                });
+        find(name, leadership -> leadership.stage() == Stage.STOPPING && leadership.token() == token)
+                .ifPresent(leadership -> leadership.workStopped(nanos));
+    }
+
+    private Optional<LocalCandidate> findCandidate(String name) {
+        return find(name, unused -> true).map(leadership -> leadership.candidate);
     }
 
     private Optional<HeldLeadership> find(String name, Predicate<HeldLeadership> which) {
@@ -211,58 +204,31 @@ public final class LeadershipRules {
 
     private void written(LeadershipWrites.Pending done, Outcome outcome) {
         if (done.write() instanceof Decision.Claim claim) {
-            find(claim.name(), leadership -> leadership.stage == Stage.CLAIMING && leadership.number == claim.number())
-                    .ifPresent(leadership -> claimed(leadership, done, outcome));
+            find(claim.name(), unused -> true).ifPresent(leadership -> leadership.claimAnswered(claim, outcome));
         } else if (done.write() instanceof Decision.Renew renew) {
-            renewed(renew, done.nanos(), outcome);
+            renewed(renew, new RenewedLease.Ticket(done.nanos()), outcome);
         } else if (done.write() instanceof Decision.ChangeLease change && outcome.isDone()) {
             find(change.name(), unused -> true)
                     .ifPresent(leadership -> leadership.granted.changeConfirmed(change.number(), change.timing()));
         } else if (done.write() instanceof Decision.Enter enter) {
-            enter.candidacies().keySet().forEach(this::candidacyWritten);
+            candidacies.written(enter.candidacies().keySet());
         } else if (done.write() instanceof Decision.Withdraw withdraw) {
-            withdraw.candidacies().keySet().forEach(this::candidacyWritten);
+            candidacies.written(withdraw.candidacies().keySet());
         }
     }
 
-    private void candidacyWritten(String name) {
-        find(name, unused -> true).ifPresent(leadership -> leadership.isWritingCandidacy = false);
-    }
-
-    private void claimed(HeldLeadership leadership, LeadershipWrites.Pending claim, Outcome outcome) {
-        if (outcome instanceof Outcome.Done done) {
-            leadership.hold(
-                    ((Decision.Claim) claim.write()).holder(), done.lease(), claim.nanos(), leadership.tenureNanos());
-        } else {
-            leadership.reset(); // if it was written after all, the record shows it
-        }
-    }
-
-    private void renewed(Decision.Renew renew, long sentNanos, Outcome outcome) {
+    /** A refusal of several renewals does not say which lease has ended, so each is renewed separately. */
+    private void renewed(Decision.Renew renew, RenewedLease.Ticket ticket, Outcome outcome) {
         Set<Long> leases = new HashSet<>(renew.leases());
+        boolean isAmbiguous = leases.size() > 1 && outcome instanceof Outcome.Refused;
         for (HeldLeadership leadership : leaderships.values()) {
-            if (leadership.stage == Stage.HOLDING && leases.contains(leadership.lease)) {
-                if (outcome.isDone()) {
-                    leadership.renewed(sentNanos, leadership.tenureNanos());
-                } else if (outcome.isRefused(Refusal.LEASE_GONE)) {
-                    refusedRenewal(leadership, renew.leases().size() == 1);
+            if (leadership.isKept(nowNanos) && leases.contains(leadership.token())) {
+                if (isAmbiguous) {
+                    renew(List.of(leadership));
+                } else {
+                    leadership.lease().answered(ticket, outcome);
                 }
-            } else if (leadership.isKept(nowNanos)
-                    && leases.contains(leadership.lease)
-                    && outcome.isRefused(Refusal.LEASE_GONE)) {
-                refusedRenewal(leadership, renew.leases().size() == 1);
             }
-        }
-    }
-
-    /** At least one lease of the request has ended, and the outcome does not say which one; so each is renewed separately. */
-    private void refusedRenewal(HeldLeadership leadership, boolean isThisOne) {
-        if (isThisOne) {
-            leadership.untilNanos = nowNanos;
-            leadership.keptUntilNanos = nowNanos;
-            leadership.why = "its lease has ended";
-        } else {
-            renew(List.of(leadership));
         }
     }
 
@@ -284,11 +250,11 @@ public final class LeadershipRules {
         updatePlan(free);
         List<HeldLeadership> due = new ArrayList<>();
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
-            candidacies.update(leadership, failures, snapshot, nowNanos);
+            candidacies.update(leadership.candidate, failures, snapshot, nowNanos);
             if (leaderships.size() <= FEW) {
                 candidacies.flush(nowNanos);
             }
-            switch (leadership.stage) {
+            switch (leadership.stage()) {
                 case WAITING ->
                     claimIfVacant(
                             leadership,
@@ -315,8 +281,8 @@ public final class LeadershipRules {
         boolean hasGroup = false;
         Map<String, Boolean> own = new HashMap<>();
         for (HeldLeadership leadership : leaderships.values()) {
-            hasGroup |= !leadership.group.isEmpty();
-            if (!leadership.group.isEmpty() && leadership.stage != Stage.WAITING) {
+            hasGroup |= !leadership.candidate.group().isEmpty();
+            if (!leadership.candidate.group().isEmpty() && leadership.stage() != Stage.WAITING) {
                 own.put(leadership.name, leadership.isTaken());
             }
         }
@@ -339,7 +305,7 @@ public final class LeadershipRules {
      * get the chance to do it before.
      */
     private void releaseOrphaned(String name, OrphanedLease left, ClusterSnapshot free) {
-        if (find(name, leadership -> leadership.isCandidate && leadership.stage == Stage.WAITING)
+        if (find(name, leadership -> leadership.candidate.isEntered() && leadership.stage() == Stage.WAITING)
                 .isPresent()) {
             return;
         }
@@ -363,18 +329,17 @@ public final class LeadershipRules {
             return;
         }
         boolean isOwn = held.filter(each -> isOwn(each.holder(), snapshot)).isPresent();
-        if (!leadership.isCandidate && !isOwn) {
+        if (!leadership.candidate.isEntered() && !isOwn) {
             forget(leadership, snapshot);
         } else if (held.isPresent()) {
-            leadership.vacantSince = Optional.empty();
+            leadership.seenHeld();
             handleHolder(leadership, held.get(), snapshot);
-        } else if (leadership.pausedUntil.filter(until -> nowNanos - until < 0).isPresent()) {
-            wakeAt(leadership.pausedUntil.get());
+        } else if (nowNanos - leadership.claimableNanos(nowNanos) < 0) {
+            wakeAt(leadership.claimableNanos(nowNanos));
         } else if (snapshot.quorum()) {
-            long since = leadership.vacantSince.orElse(nowNanos);
-            leadership.vacantSince = Optional.of(since);
+            long since = leadership.seenVacant(nowNanos);
             if (writes.areMany()
-                    || (!leadership.hasWork && LeaderPlacement.someoneHasWork(leadership.name, snapshot))) {
+                    || (!leadership.candidate.hasWork() && LeaderPlacement.someoneHasWork(leadership.name, snapshot))) {
                 return;
             }
             var placement = new LeaderPlacement(
@@ -394,7 +359,7 @@ public final class LeadershipRules {
     }
 
     private void forget(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        if (Candidacies.isWithdrawn(leadership, snapshot)) {
+        if (candidacies.isWithdrawn(leadership.candidate, snapshot)) {
             leaderships.remove(leadership.name);
         }
     }
@@ -406,23 +371,18 @@ public final class LeadershipRules {
     private void handleHolder(HeldLeadership leadership, HeldLease held, ClusterSnapshot snapshot) {
         LeaderRecord holder = held.holder();
         if (!isOwn(holder, snapshot)) {
-            if (snapshot.quorum() && leadership.isForeignRenewalDue(nowNanos)) {
-                leadership.lastAttemptNanos = nowNanos;
+            if (snapshot.quorum() && leadership.takeForeignRenewal(nowNanos)) {
                 write(new Decision.Renew(writes.nextNumber(), LeadershipWrites.TIMEOUT, List.of(held.lease())));
             }
             return;
         }
-        leadership.granted.found();
-        leadership.hold(holder, held.lease(), nowNanos, leadership.tenureNanos());
-        leadership.isConfirmed = false; // only a renewal sent from now on confirms it, within that time
+        leadership.found(held, nowNanos);
         if (holder.start() < incarnation
-                || !leadership.isCandidate
+                || !leadership.candidate.isEntered()
                 || givenUp.contains(held.lease())
-                || isLeaseLost.test(leadership.claimedNanos)) {
-            leadership.stage = Stage.RELEASING;
-            leadership.why = holder.start() < incarnation ? "its process has ended" : RESIGNED;
+                || isLeaseLost.test(leadership.claimedNanos())) {
+            leadership.end(holder.start() < incarnation ? "its process has ended" : RESIGNED, 0, nowNanos);
         }
-        leadership.lastAttemptNanos = nowNanos - leadership.renewalNanos();
         wakeAt(nowNanos);
     }
 
@@ -437,39 +397,31 @@ public final class LeadershipRules {
                 snapshot.self(),
                 snapshot.name(),
                 incarnation,
-                leadership.stopNanos == 0 ? exitProofDigest : leadership.exitProofDigest.get(),
+                leadership.candidate.exitProofDigest(exitProofDigest),
                 wall,
                 snapshot.leadershipState(leadership.name).before().map(ClusterSnapshot.FormerHolder::name),
                 placement.why(snapshot.self()),
                 Optional.empty());
-        leadership.stage = Stage.CLAIMING;
-        leadership.claimedNanos = nowNanos;
-        leadership.granted.claimed(timing, nowNanos);
-        leadership.grantedStopNanos = leadership.stopNanos;
-        leadership.isFrozen = leadership.frozen;
-        leadership.number = writes.nextNumber();
-        write(new Decision.Claim(
-                leadership.number, timing.tenure(), leadership.name, holder, leadership.lease(timing), left));
+        long number = writes.nextNumber();
+        leadership.claimSent(number, timing, nowNanos);
+        write(new Decision.Claim(number, timing.tenure(), leadership.name, holder, leadership.duration(timing), left));
     }
 
     private void hold(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
-        boolean there = snapshot.complete()
-                && leadership.isHeldBy(snapshot.leadershipState(leadership.name).held());
-        if (snapshot.complete() && leadership.isObserved && !there) {
-            stop(leadership, "its lease has ended");
-            return;
-        }
-        leadership.isObserved |= there;
-        if (leadership.isOver(nowNanos)) {
-            stop(leadership, leadership.why.isEmpty() ? "its lease was not renewed in time" : leadership.why);
-        } else if (leadership.hasTaskFailed) {
-            handOver(leadership, RESIGNED);
-        } else if (!leadership.isCandidate || leadership.isResigning) {
-            stop(leadership, RESIGNED);
-            leadership.keptUntilNanos += Math.max(leadership.stopTimeoutNanos, leadership.handoverNanos);
-        } else if (leadership.stopNanos > leadership.grantedStopNanos || leadership.frozen != leadership.isFrozen) {
+        boolean isDeleted = snapshot.complete()
+                && leadership.observeLoss(
+                        snapshot.leadershipState(leadership.name).held());
+        if (isDeleted || leadership.lease().isGone()) {
+            stop(leadership, Optional.of("its lease has ended"), 0);
+        } else if (leadership.lease().isOver(nowNanos)) {
+            stop(leadership, Optional.of("its lease was not renewed in time"), 0);
+        } else if (leadership.resignation() == Resignation.TASK_FAILED) {
+            stop(leadership, Optional.empty(), HeldLeadership.UNLIMITED.toNanos());
+        } else if (!leadership.candidate.isEntered() || leadership.resignation() == Resignation.REQUESTED) {
+            stop(leadership, Optional.empty(), leadership.candidate.resignationNanos());
+        } else if (leadership.isOutgrown()) {
             handOver(leadership, "its stop timeout or its behaviour without a quorum has changed");
-        } else if (!leadership.hasWork
+        } else if (!leadership.candidate.hasWork()
                 && snapshot.complete()
                 && LeaderPlacement.someoneHasWork(leadership.name, snapshot)) {
             handOver(leadership, "another node has a task for it, and this one has none");
@@ -477,25 +429,22 @@ public final class LeadershipRules {
             handOver(
                     leadership,
                     isExcess(leadership)
-                            ? "it had more than its share of the group " + leadership.group
+                            ? "it had more than its share of the group " + leadership.candidate.group()
                             : "a node with a higher priority is available");
         } else {
-            lead(leadership);
+            leadership.takePermission(nowNanos).ifPresent(decisions::add);
             followTiming(leadership, snapshot);
-            if (nowNanos - leadership.lastAttemptNanos >= leadership.renewalNanos()) {
+            if (leadership.lease().isRenewalDue(nowNanos)) {
                 due.add(leadership);
             }
         }
     }
 
     private void followTiming(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        if (leadership.isFrozen) {
+        if (leadership.isFrozen()) {
             return;
         }
-        long formerRenewalNanos = leadership.renewalNanos();
-        leadership.granted.follow(timing, leadership.untilNanos);
-        // The next renewal stays due at its former time: a longer interval would outlast the current tenure.
-        leadership.lastAttemptNanos -= Math.max(0, leadership.renewalNanos() - formerRenewalNanos);
+        leadership.follow(timing);
         if (!leadership.granted.isChangeDue(timing, nowNanos) || !snapshot.quorum() || writes.areMany()) {
             return;
         }
@@ -509,49 +458,33 @@ public final class LeadershipRules {
                     leadership.name,
                     held.orElseThrow().revision(),
                     timing,
-                    timing.lease().plusNanos(leadership.grantedStopNanos)));
-        }
-    }
-
-    private void lead(HeldLeadership leadership) {
-        boolean isNews = !leadership.leads || leadership.confirmedUntilNanos != leadership.untilNanos;
-        if (leadership.isConfirmed && isNews) {
-            leadership.leads = true;
-            leadership.confirmedUntilNanos = leadership.untilNanos;
-            decisions.add(new Decision.Lead(
-                    leadership.name, leadership.lease, leadership.untilNanos, leadership.holder.orElseThrow()));
+                    leadership.duration(timing)));
         }
     }
 
     private boolean isPreempted(HeldLeadership leadership, ClusterSnapshot snapshot) {
-        boolean isBetterAvailable = leadership.preempt
+        boolean isBetterAvailable = leadership.candidate.preempts()
                 && snapshot.complete()
                 && new LeaderPlacement(leadership.name, snapshot)
-                        .findBetter(leadership.priority)
+                        .findBetter(leadership.candidate.priority())
                         .isPresent();
-        if (!isBetterAvailable && !isExcess(leadership)) {
-            leadership.betterSince = Optional.empty();
-            return false;
-        }
-        long since = leadership.betterSince.orElse(nowNanos);
-        leadership.betterSince = Optional.of(since);
-        wakeAt(since + PREEMPTION_DELAY.toNanos());
-        return nowNanos - since >= PREEMPTION_DELAY.toNanos();
+        OptionalLong since = leadership.seenRival(isBetterAvailable || isExcess(leadership), nowNanos);
+        since.ifPresent(nanos -> wakeAt(nanos + PREEMPTION_DELAY.toNanos()));
+        return nowNanos - since.orElse(nowNanos) >= PREEMPTION_DELAY.toNanos();
     }
 
     private boolean isExcess(HeldLeadership leadership) {
-        return !leadership.group.isEmpty()
+        return !leadership.candidate.group().isEmpty()
                 && plan.filter(each -> each.isExcess(leadership.name)).isPresent();
     }
 
     /** A move that these rules choose is never urgent enough to let work run twice, so the lease is kept until the work has stopped. */
     private void handOver(HeldLeadership leadership, String why) {
-        stop(leadership, why);
-        leadership.keptUntilNanos += HeldLeadership.UNLIMITED_NANOS;
+        stop(leadership, Optional.of(why), HeldLeadership.UNLIMITED.toNanos());
     }
 
     private void keep(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
-        if (!leadership.isKept(nowNanos) || nowNanos - leadership.lastAttemptNanos < leadership.renewalNanos()) {
+        if (!leadership.isKept(nowNanos) || !leadership.lease().isRenewalDue(nowNanos)) {
             return;
         }
         due.add(leadership);
@@ -568,18 +501,13 @@ public final class LeadershipRules {
         }
     }
 
-    private void stop(HeldLeadership leadership, String why) {
-        leadership.stoppingSinceNanos = nowNanos;
-        leadership.keptUntilNanos = nowNanos;
-        givenUp.add(leadership.lease);
-        leadership.why = why;
-        if (leadership.leads) {
-            leadership.stage = Stage.STOPPING;
-            decisions.add(new Decision.Stop(leadership.name, leadership.lease, why));
-        } else {
-            leadership.stage = Stage.RELEASING;
-            leadership.lastAttemptNanos = nowNanos - leadership.renewalNanos();
-            wakeAt(nowNanos);
+    /** @param cause empty if the application has resigned */
+    private void stop(HeldLeadership leadership, Optional<String> cause, long keptNanos) {
+        String why = cause.orElse(RESIGNED);
+        givenUp.add(leadership.token());
+        leadership.end(why, keptNanos, nowNanos);
+        if (leadership.stage() == Stage.STOPPING) {
+            decisions.add(new Decision.Stop(leadership.name, leadership.token(), why, cause.isEmpty()));
         }
     }
 
@@ -587,17 +515,16 @@ public final class LeadershipRules {
         Optional<HeldLease> held = snapshot.leadershipState(leadership.name).held();
         if (snapshot.complete() && !leadership.isHeldBy(held)) {
             leadership.reset();
-            leadership.why = "";
+
             wakeAt(nowNanos);
-        } else if (nowNanos - leadership.lastAttemptNanos >= leadership.renewalNanos()) {
-            leadership.lastAttemptNanos = nowNanos;
-            Optional<HeldLease> last = held.filter(each ->
-                            leadership.isHeldBy(held) && each.holder().end().isEmpty() && !leadership.isReasonReported)
-                    .map(each -> each.ending(leadership.why));
-            leadership.isReasonReported =
-                    true; // if this write is refused, the next attempt releases the lease without a reason
+        } else if (leadership.takeRelease(nowNanos)) {
+            Optional<HeldLease> last = leadership
+                    .takeReason()
+                    .filter(any -> leadership.isHeldBy(held)
+                            && held.orElseThrow().holder().end().isEmpty())
+                    .map(why -> held.orElseThrow().ending(why));
             write(new Decision.Release(
-                    writes.nextNumber(), LeadershipWrites.TIMEOUT, leadership.name, leadership.lease, last));
+                    writes.nextNumber(), LeadershipWrites.TIMEOUT, leadership.name, leadership.token(), last));
         }
     }
 
@@ -609,20 +536,19 @@ public final class LeadershipRules {
         Set<HeldLeadership> all = new LinkedHashSet<>(due);
 
         leaderships.values().stream()
-                .filter(each -> (each.stage == Stage.HOLDING || each.isKept(nowNanos))
-                        && nowNanos - each.lastAttemptNanos >= each.renewalNanos() / 2)
+                .filter(each -> each.isKept(nowNanos) && each.lease().isRenewalDue(nowNanos + each.renewalNanos() / 2))
                 .forEach(all::add);
         return List.copyOf(all);
     }
 
     private void renew(List<HeldLeadership> due) {
-        due.forEach(leadership -> leadership.lastAttemptNanos = nowNanos);
+        due.forEach(leadership -> leadership.lease().requestSent(nowNanos));
         for (int from = 0; from < due.size(); from += MAX_LEASES_PER_RENEWAL) {
             write(new Decision.Renew(
                     writes.nextNumber(),
                     timing.tenure(),
                     due.subList(from, Math.min(due.size(), from + MAX_LEASES_PER_RENEWAL)).stream()
-                            .map(leadership -> leadership.lease)
+                            .map(leadership -> leadership.token())
                             .toList()));
         }
     }
@@ -639,8 +565,6 @@ public final class LeadershipRules {
     /** Returns whether this node waits for a vacant leadership, or for a quorum. Then every change of the available nodes matters. */
     public boolean isWaitingForTurn() {
         return (!quorum && !leaderships.isEmpty())
-                || leaderships.values().stream()
-                        .anyMatch(
-                                leadership -> leadership.stage == Stage.WAITING && leadership.vacantSince.isPresent());
+                || leaderships.values().stream().anyMatch(HeldLeadership::awaitsTurn);
     }
 }

@@ -27,24 +27,24 @@ final class TaskFailures {
 
     private record Failure(String text, long nanos) {}
 
-    void add(HeldLeadership leadership, String text, long nowNanos) {
+    void add(LocalCandidate candidate, String text, long nowNanos) {
         var failure = new Failure(text, nowNanos);
-        shown.remove(leadership.name);
-        shown.put(leadership.name, failure);
-        groups.computeIfAbsent(groupOf(leadership), unused -> new Group()).add(leadership.name, failure);
+        shown.remove(candidate.name());
+        shown.put(candidate.name(), failure);
+        groups.computeIfAbsent(groupOf(candidate), unused -> new Group()).add(candidate.name(), failure);
     }
 
     /** Returns how the task has failed; empty if no failure is remembered. */
-    String of(HeldLeadership leadership) {
-        Group group = groups.isEmpty() ? null : groups.get(groupOf(leadership));
-        Failure failure = group == null ? null : group.failures.get(leadership.name);
+    String of(LocalCandidate candidate) {
+        Group group = groups.isEmpty() ? null : groups.get(groupOf(candidate));
+        Failure failure = group == null ? null : group.failures.get(candidate.name());
         return failure == null ? "" : failure.text();
     }
 
     /** Returns a failure whose pause is over, but which the status still shows; empty if there is none. */
-    String formerOf(HeldLeadership leadership) {
-        Failure failure = shown.get(leadership.name);
-        return failure != null && of(leadership).isEmpty() ? failure.text() : "";
+    String formerOf(LocalCandidate candidate) {
+        Failure failure = shown.get(candidate.name());
+        return failure != null && of(candidate).isEmpty() ? failure.text() : "";
     }
 
     /** Forgets the failures whose time is over. Returns when to call this again. */
@@ -63,8 +63,8 @@ final class TaskFailures {
         return deadline;
     }
 
-    private static String groupOf(HeldLeadership leadership) {
-        return leadership.group.isEmpty() ? "/" + leadership.name : leadership.group;
+    private static String groupOf(LocalCandidate candidate) {
+        return candidate.group().isEmpty() ? "/" + candidate.name() : candidate.group();
     }
 
     private static final class Group {

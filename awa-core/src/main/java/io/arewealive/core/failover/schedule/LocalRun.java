@@ -37,7 +37,7 @@ final class LocalRun {
         this.run = run;
         this.token = token;
         this.timing = timing;
-        this.lease = new RenewedLease(claimedNanos, timing.tenure(), timing.renewal());
+        this.lease = RenewedLease.granted(claimedNanos, RenewedLease.Margins.of(timing.tenure(), timing.renewal()));
     }
 
     ScheduledRun run() {
@@ -67,9 +67,7 @@ final class LocalRun {
 
     /** Begins or interrupts the run. After a claim that was confirmed late, it begins only when a renewal has been confirmed. */
     Optional<JobDecision> decide(long nowNanos) {
-        if (!hasBegun()
-                && !isLost
-                && lease.isCertainAt(nowNanos + timing.lease().toNanos() / 2)) {
+        if (!hasBegun() && !isLost && lease.isHeld(nowNanos + timing.lease().toNanos() / 2)) {
             beganNanos = OptionalLong.of(nowNanos);
             return Optional.of(
                     new JobDecision.Begin(job.name, run.due(), run.attempt().number(), token));
@@ -77,10 +75,11 @@ final class LocalRun {
         if (!hasBegun() || interruption.isPresent()) {
             return Optional.empty();
         }
-        if (isLost || !lease.isCertainAt(nowNanos)) {
+        if (isLost || !lease.isHeld(nowNanos)) {
             interruption = Optional.of(Interruption.LEASE_LOST);
-            silentSinceNanos =
-                    lease.isCertainAt(nowNanos) ? OptionalLong.empty() : OptionalLong.of(lease.confirmedNanos());
+            silentSinceNanos = lease.isHeld(nowNanos) || lease.isGone()
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(lease.confirmedNanos());
         } else if (nowNanos >= limitNanos()) {
             interruption = Optional.of(Interruption.TIME_LIMIT);
         } else if (nowNanos >= job.stopNanos.orElse(Long.MAX_VALUE)) {

@@ -2,6 +2,7 @@ package io.arewealive.core.failover.schedule;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.failover.rules.LeaseTiming;
+import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.DueTimes;
@@ -392,12 +393,9 @@ public final class ScheduleRules {
         if (!hasLease) {
             return;
         }
-        if (local.lease.takeRenewal(nowNanos)) {
-            long number = writes.add(job.name, outcome -> {
-                if (outcome.isDone()) {
-                    local.lease.renewed(nowNanos);
-                }
-            });
+        if (local.lease.isRenewalDue(nowNanos)) {
+            RenewedLease.Ticket ticket = local.lease.requestSent(nowNanos);
+            long number = writes.add(job.name, outcome -> local.lease.answered(ticket, outcome));
             decisions.add(new JobDecision.RenewRun(number, local.token));
         }
         agenda.addAt(job.name, Math.min(local.lease.deadlineNanos(nowNanos), local.deadlineNanos()));
