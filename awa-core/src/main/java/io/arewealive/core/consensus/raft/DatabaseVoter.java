@@ -5,10 +5,28 @@ import java.util.Optional;
 
 /**
  * The database as a passive voter: this node performs its part of an election. Every write is conditional on the head that this node knows, so
- * outdated knowledge costs only time. At most one write is pending.
+ * outdated knowledge costs only time. At most one write is pending. docs/database-quorum.md has the rules.
+ *
+ * <p>Each answer sets the {@link Contact}. A write with a certain result leads to {@code CURRENT}, and one without to {@code UNWRITABLE}, or to
+ * {@code DOWN} if reads fail, too. A read leads to {@code CURRENT} or {@code DOWN}, except on a node that relies on its writes: there it can only
+ * raise a doubt, or change between {@code UNWRITABLE} and {@code DOWN}.
  */
 final class DatabaseVoter {
     private static final int MAX_TERM_STEP = 1_000;
+
+    /** What the latest requests have shown. */
+    private enum Contact {
+        /** The database answers, and nothing contradicts the known head. */
+        CURRENT,
+        /** A read has returned another head. It may be older than the last write, so only the next write can tell. */
+        DOUBTED,
+        /** A read has failed. */
+        UNREADABLE,
+        /** The result of a write is unknown. */
+        UNWRITABLE,
+        /** Neither reads nor writes succeed. */
+        DOWN
+    }
 
     private final Replica replica;
     private RaftInput.DatabaseUse use = RaftInput.DatabaseUse.NONE;
@@ -19,10 +37,11 @@ final class DatabaseVoter {
 
     private Optional<StoredLog> conflicting = Optional.empty();
     private Optional<LogWrite> pending = Optional.empty();
+    private Contact contact = Contact.CURRENT;
+
+    /** Whether the head has shown that no leader uses the database. */
     private boolean isAbandoned;
-    private boolean isAway;
-    private boolean isUnreadable;
-    private boolean isDoubted;
+
     private long ownedTerm;
     private long headSince;
     private Optional<RaftView.Silence> silence = Optional.empty();
@@ -56,22 +75,22 @@ final class DatabaseVoter {
 
     /** Returns whether both writes and reads fail. Only the reads are repeated then: a pool tests a connection only if it has been idle. */
     boolean isDown() {
-        return isAway && isUnreadable;
+        return contact == Contact.DOWN;
     }
 
     /** Returns whether the last request has failed. */
     boolean isAway() {
-        return isAway;
+        return contact == Contact.UNWRITABLE || contact == Contact.DOWN;
     }
 
     /** Returns whether only a write can show that the database still has the known head. */
     boolean isDoubted() {
-        return isDoubted || isAway;
+        return contact != Contact.CURRENT;
     }
 
     /** A read can be older than the last write, so a leader relies on its writes. */
     void read(RaftInput.DatabaseRead read) {
-        isUnreadable = read.head().isEmpty();
+
         read.head()
                 .filter(LogHead::holdsLog)
                 .map(LogHead::log)
@@ -80,13 +99,30 @@ final class DatabaseVoter {
                                 log.epoch(), best.get().lastIndex(), best.get().lastTerm()))
                 .ifPresent(log -> best = Optional.of(log));
         if (isWriting() || (replica.isLeader() && head.isPresent())) {
-            isDoubted |= !read.head().equals(head);
+            contact = afterComparing(read.head());
         } else {
             head = read.head();
-            isAway = head.isEmpty();
+            contact = head.isEmpty() ? Contact.DOWN : Contact.CURRENT;
             headSince = read.sinceNanos();
             isAbandoned = read.isAbandoned();
         }
+    }
+
+    private Contact afterComparing(Optional<LogHead> read) {
+        if (isAway()) {
+            return read.isEmpty() ? Contact.DOWN : Contact.UNWRITABLE;
+        }
+        if (read.isEmpty()) {
+            return Contact.UNREADABLE;
+        }
+        return contact == Contact.CURRENT && read.equals(head) ? Contact.CURRENT : Contact.DOUBTED;
+    }
+
+    private Contact after(LogWrite.Result result) {
+        if (result != LogWrite.Result.UNKNOWN) {
+            return Contact.CURRENT;
+        }
+        return contact == Contact.UNREADABLE || contact == Contact.DOWN ? Contact.DOWN : Contact.UNWRITABLE;
     }
 
     void write(LogWrite write) {
@@ -98,8 +134,7 @@ final class DatabaseVoter {
     void written(LogWrite.Result result) {
         LogHead written = pending.orElseThrow().head();
         pending = Optional.empty();
-        isAway = result == LogWrite.Result.UNKNOWN;
-        isDoubted = false;
+        contact = after(result);
         isAbandoned &= result == LogWrite.Result.APPLIED && !replica.isLeader();
         if (result == LogWrite.Result.APPLIED) {
             head = Optional.of(written);
@@ -165,7 +200,10 @@ final class DatabaseVoter {
                 .isEmpty();
     }
 
-    /** Returns whether it certainly had them, so that it may have forgotten its votes, too. */
+    /**
+     * Returns whether the database has certainly gone back in time, and so may have forgotten its votes. For example, entry 7 was committed while the
+     * database alone decided, and its log now ends at entry 5.
+     */
     boolean hasForgotten() {
         return head.filter(LogHead::holdsLog).isEmpty()
                 || (isBehind() && replica.log.membershipAt(replica.commit()).isOpen());
