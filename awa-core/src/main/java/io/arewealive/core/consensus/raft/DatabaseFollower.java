@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.raft;
 
+import io.arewealive.core.base.values.Invariants;
 import java.util.Optional;
 
 /**
@@ -125,7 +126,7 @@ final class DatabaseFollower {
             return;
         }
         LogHead head = database.head().get();
-        assert head.term() <= replica.term() : "the term of the database decreases";
+        Invariants.require(head.term() <= replica.term(), "the term of the database decreases");
         boolean isSilent = replica.now - lastResponse >= replica.timingNanos.heartbeat();
         boolean isDue = (isNeeded && readRound > round)
                 || ((isNeeded || isLagging) && isSilent)

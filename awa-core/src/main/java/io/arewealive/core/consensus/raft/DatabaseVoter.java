@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.raft;
 
+import io.arewealive.core.base.values.Invariants;
 import io.arewealive.node.NodeId;
 import java.util.Optional;
 
@@ -126,7 +127,7 @@ final class DatabaseVoter {
     }
 
     void write(LogWrite write) {
-        assert pending.isEmpty() : "two writes to the database";
+        Invariants.require(pending.isEmpty(), "two writes to the database");
         pending = Optional.of(write);
         replica.out.add(new RaftEffect.WriteDatabase(write));
     }

@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.raft;
 
+import io.arewealive.core.base.values.Invariants;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.node.NodeId;
 import java.util.HashMap;
@@ -200,6 +201,9 @@ final class LeaderTerm {
             index = database.limit(index);
         }
         if (index > replica.commit() && replica.log.termAt(index) == replica.term()) {
+            long stored = index;
+            Invariants.require(
+                    replica.deciders().hasQuorum(voter -> matched(voter) >= stored), "a commit without a quorum");
             replica.commitTo(index);
         }
         finishChange();

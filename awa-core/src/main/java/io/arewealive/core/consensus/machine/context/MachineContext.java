@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine.context;
 
+import io.arewealive.core.base.values.Invariants;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.liveness.FailureDetector;
 import io.arewealive.core.consensus.liveness.Peer;
@@ -156,7 +157,7 @@ public final class MachineContext {
 
     /** Switches to a new epoch and discards the replicated state of the previous one. */
     public void beginEpoch(Epoch next) {
-        assert !epoch.isAfter(next) : "the epoch decreases";
+        Invariants.require(!epoch.isAfter(next), "the epoch decreases");
         formerAddresses =
                 state.table().view().nodes().stream().map(Node::address).toList();
         epoch = next;
@@ -183,9 +184,11 @@ public final class MachineContext {
     }
 
     public void raftStepped(RaftView next) {
-        assert next.term() >= raft.term() && next.commit() >= raft.commit() : "term or commit index decreases";
-        assert next.applied() <= next.commit() && next.commit() <= next.lastIndex() : "positions out of order";
-        assert !next.isAlone() || member.tieBreaker().isGiven() : "alone without a tie-breaker";
+        Invariants.require(
+                next.term() >= raft.term() && next.commit() >= raft.commit(), "term or commit index decreases");
+        Invariants.require(
+                next.applied() <= next.commit() && next.commit() <= next.lastIndex(), "positions out of order");
+        Invariants.require(!next.isAlone() || member.tieBreaker().isGiven(), "alone without a tie-breaker");
         raft = next;
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine.membership;
 
+import io.arewealive.core.base.values.Invariants;
 import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.machine.context.MachineContext;
@@ -201,7 +202,7 @@ public final class TwoNodeQuorum implements MachinePart {
             requireBoth();
         }
         other.ifPresent(this::updateMode);
-        assert !decidesAlone || soloRight.isPresent() : "alone without the right";
+        Invariants.require(!decidesAlone || soloRight.isPresent(), "alone without the right");
         pendingRequest
                 .filter(it -> it.atNanos() + TIMEOUT_NANOS - context.nanos() <= 0)
                 .ifPresent(it -> answered(

@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine.replication;
 
+import io.arewealive.core.base.values.Invariants;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
 import io.arewealive.core.consensus.machine.commands.LinearReads;
@@ -262,8 +263,9 @@ public final class Replication implements MachinePart {
             context.raftStepped(raft.view());
             effects.forEach(this::execute);
         }
-        assert !context.isLeader() || context.discovery().permission() == RaftPermission.ALL
-                : "a leader without permission";
+        Invariants.require(
+                !context.isLeader() || context.discovery().permission() == RaftPermission.ALL,
+                "a leader without permission");
         if (isNewNode && context.member().isCaughtUp()) {
             isNewNode = false;
             reportMissedEvents(0);
