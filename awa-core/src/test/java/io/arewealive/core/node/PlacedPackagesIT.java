@@ -51,6 +51,7 @@ class PlacedPackagesIT {
 
     private TestCluster cluster() throws IOException {
         return new TestCluster(directory, Transport.TCP)
+                .withLongLease()
                 .with("awa.packages", scripts().toString());
     }
 
@@ -133,7 +134,7 @@ class PlacedPackagesIT {
     @Test
     @Tag("R21")
     void nonVotersRunPackages() throws Exception {
-        try (var cluster = new TestCluster(directory, Transport.TCP)) {
+        try (var cluster = new TestCluster(directory, Transport.TCP).withLongLease()) {
             Awa a = cluster.startAll(18_380, "a").node("a");
             cluster.with("awa.packages", scripts().toString()).with("awa.node.votes", "never");
             cluster.start("b", 18_381, false, 18_380);

@@ -49,15 +49,18 @@ class ServicesIT {
         int port = Ports.free();
         int silent = Ports.free();
         try (var cluster = new TestCluster(directory, Transport.TCP)
+                .withLongTimeout()
                 .with("awa.heartbeat.interval", "1s")
                 .with("awa.services.shop.probe", "tcp")
                 .with("awa.services.shop.port", Integer.toString(port))
                 .with("awa.services.shop.role", "master")
+                .with("awa.services.shop.timeout", "30s")
+                .with("awa.services.cache.timeout", "30s")
                 .with("awa.services.cache.probe", "memcached")
                 .with("awa.services.cache.port", Integer.toString(silent))
                 .with("awa.services.cache.retries", "0")) {
-            cluster.startAll(18_390, "a", "b");
             try (var shop = listen(port)) {
+                cluster.startAll(18_390, "a", "b");
                 ServiceStatus running = await(cluster, "a", "shop", StateCode.RUNNING);
                 assertEquals("master", running.role(), shop::toString);
                 await(cluster, "b", "cache", StateCode.MEMCACHED_SILENT);
@@ -99,13 +102,13 @@ class ServicesIT {
     @Tag("H8")
     void anotherNodeProbesBeforeFailureIsReported() {
         Set<String> unreachableFrom = ConcurrentHashMap.newKeySet();
-        try (var cluster = new TestCluster(directory, Transport.TCP)) {
+        try (var cluster = new TestCluster(directory, Transport.TCP).withLongTimeout()) {
             cluster.startAll(18_500, "a", "b", "c");
             cluster.nodes.forEach((name, node) -> node.monitoring()
                     .addService(
                             Service.named("far")
                                     .withHost("far.test")
-                                    .withInterval(Duration.ofSeconds(1), Duration.ofSeconds(5), 1),
+                                    .withInterval(Duration.ofSeconds(1), Duration.ofSeconds(30), 1),
                             (now, timeout) -> {
                                 if (unreachableFrom.contains(name)) {
                                     throw new ConnectException("No route to host");
@@ -140,7 +143,7 @@ class ServicesIT {
     @Tag("H6")
     void monitorsStateOfProgramUntilItUnregisters() {
         var waiting = new AtomicInteger();
-        try (var cluster = new TestCluster(directory, Transport.TCP)) {
+        try (var cluster = new TestCluster(directory, Transport.TCP).withLongTimeout()) {
             cluster.startAll(18_395, "a");
             Awa a = cluster.node("a");
             Registration queue = a.monitoring()

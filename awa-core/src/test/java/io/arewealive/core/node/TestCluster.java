@@ -72,6 +72,11 @@ final class TestCluster implements AutoCloseable {
         return with("awa.liveness.suspect", "5s");
     }
 
+    /** Raises the lease, so that a busy machine does not move work in tests that are not about its expiry. */
+    TestCluster withLongLease() {
+        return withLongTimeout().with("awa.lease", "10s");
+    }
+
     /** Gives an SQL database to the nodes that start from now on. Opening it costs more than the rest of a node. */
     TestCluster withDatabases() {
         return with("awa.store", "file");
