@@ -130,7 +130,8 @@ final class Durability {
                 isInDatabase
                         || !isLeader(raft)
                         || raft.database().isLate()
-                        || !before.membership().usesDatabase(),
+                        || !before.membership().usesDatabase()
+                        || !raft.membership().usesDatabase(),
                 "a commit does not wait for the database");
         if (raft.commit() > history.commit) {
             require(
