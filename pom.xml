@@ -77,6 +77,13 @@
     <test.only></test.only>
     <test.excluded>long,netns</test.excluded>
 
+    <!-- The integration tests of "mvn verify", one for each interface. The profile remaining runs all others. -->
+    <test.interfaces>
+      RealNodeContractIT, LeadershipIT, ServerIT, RemoteAwaIT, AgentIT, WebServerIT, AutoConfigurationIT, AwaLockProviderIT, ControlScriptIT,
+      FileLogRealIT, PostgresDiscoveryTableIT, PostgresTieBreakerIT
+    </test.interfaces>
+    <test.included-its>${test.interfaces}</test.included-its>
+    <test.excluded-its>none</test.excluded-its>
     <test.server-forks>4</test.server-forks>
     <error-prone.version>2.42.0</error-prone.version>
     <sqlite.version>3.53.4.0</sqlite.version>
@@ -447,6 +454,12 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.0</version>
           <configuration>
+            <includes>
+              <include>${test.included-its}</include>
+            </includes>
+            <excludes>
+              <exclude>${test.excluded-its}</exclude>
+            </excludes>
             <runOrder>reversealphabetical</runOrder>
             <groups>${test.only}</groups>
             <excludedGroups>${test.excluded}</excludedGroups>
@@ -808,6 +821,26 @@
       </build>
     </profile>
     <profile>
+      <!-- After "mvn verify": the integration tests that it omits, and nothing that it has checked. -->
+      <id>remaining</id>
+      <properties>
+        <test.included-its>*IT</test.included-its>
+        <test.excluded-its>${test.interfaces}</test.excluded-its>
+        <spotless.check.skip>true</spotless.check.skip>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Used by .ci/mutate, which chooses classes and tests. -->
       <id>mutation</id>
       <build>
@@ -830,7 +863,7 @@
               <outputFormats>HTML,XML</outputFormats>
               <timeoutConstant>1500</timeoutConstant>
               <timeoutFactor>2</timeoutFactor>
-              <jvmArgs>-ea,-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
+              <jvmArgs>-ea,-Dtest.holders.seeds=25,-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
               <!-- awa-api is in the same build, and has none of the classes. -->
               <failWhenNoMutations>false</failWhenNoMutations>
             </configuration>
@@ -843,6 +876,7 @@
       <properties>
         <awa.errors.of-tests>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:OFF -Xep:MemberName:OFF -Xep:InlineMeSuggester:OFF</awa.errors.of-tests>
         <test.excluded>netns</test.excluded>
+        <test.included-its>*IT</test.included-its>
         <!-- The heap is for the simulation of 1,000 nodes. -->
         <test.jvm>-Dtest.thorough=true -XX:MaxRAMPercentage=70 -XX:NewRatio=5</test.jvm>
       </properties>
@@ -851,6 +885,7 @@
       <id>netns</id>
       <properties>
         <test.only>netns</test.only>
+        <test.included-its>*IT</test.included-its>
         <test.excluded></test.excluded>
         <test.server-forks>2</test.server-forks>
       </properties>
