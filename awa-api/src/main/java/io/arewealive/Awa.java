@@ -11,6 +11,7 @@ import io.arewealive.failover.JobTask;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
 import io.arewealive.heartbeat.Heartbeat;
@@ -74,12 +75,17 @@ public interface Awa extends Cluster, AutoCloseable {
         return failover().tryLock(name, atMost);
     }
 
+    /** Acquires a cluster-wide lock, and waits while it is held elsewhere; see {@link Failover#awaitLock}. */
+    default LockAttempt awaitLock(String name, Duration atMost, Duration timeout) throws InterruptedException {
+        return failover().awaitLock(name, atMost, timeout);
+    }
+
     /** Runs a task under a cluster-wide lock if that is free, and renews the lock meanwhile; see {@link Failover#tryRun}. */
     default boolean tryRun(String name, Duration atMost, LeaderTask task) throws Exception {
         return failover().tryRun(name, atMost, task);
     }
 
-    /** All operations for leader election, jobs, locks and hooks, such as waiting for a lock. */
+    /** All operations for leader election, jobs, locks and hooks. */
     Failover failover();
 
     /** Service monitoring. */

@@ -7,7 +7,7 @@ import java.time.Duration;
  * exceeds its {@link #timeout} and ignores its interruption.
  *
  * <pre>{@code
- * awa.failover().addHook("proxy", "master", new Driver() {
+ * awa.failover().addHook("proxy", "master", new Hook() {
  *     public void start(Takeover takeover) throws Exception {
  *         proxy.sendTo(takeover.node());
  *     }

@@ -6,7 +6,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.failover.hook.ScriptDriver;
 import io.arewealive.core.failover.leadership.ControllerContext;
-import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.leadership.NodeFailover;
 import io.arewealive.core.failover.packages.PackageController;
 import io.arewealive.core.failover.packages.UnservedPackages;
 import io.arewealive.core.monitoring.check.CheckService;
@@ -45,7 +45,7 @@ final class Controllers {
     private final CloseSequence closing;
     private final ControllerContext context;
     private final NodeExec exec;
-    private final LeadershipController leaderships;
+    private final NodeFailover failover;
     private final CoreMonitoring.Registries monitoring;
     private final ServiceMonitor services;
     private final ActionExecutor executor;
@@ -78,9 +78,8 @@ final class Controllers {
         this.closing = closing;
         this.context = context;
         this.exec = resources.exec();
-        this.leaderships =
-                closing.add(new LeadershipController(threads, context, resources.leases(), resources.startup()));
-        config.setting("awa.jobs.max-running").map(Integer::valueOf).ifPresent(leaderships.jobs()::limitRuns);
+        this.failover = closing.add(new NodeFailover(threads, context, resources.leases(), resources.startup()));
+        config.setting("awa.jobs.max-running").map(Integer::valueOf).ifPresent(failover.jobs()::limitRuns);
         this.unservedPackages = new UnservedPackages(context);
         CheckSettings allowed = CheckSettings.of(config);
         var probeTypes = new ProbeTypes();
@@ -92,7 +91,7 @@ final class Controllers {
         this.services = closing.add(
                 new ServiceMonitor(threads, definitions.of(config), List.of(definitions, scheduled), context));
         this.executor = closing.add(new ActionExecutor(threads, services::find, context));
-        var workers = new Workers(leaderships, context, resources.events());
+        var workers = new Workers(failover.leaderships(), context, resources.events());
         WorkerSettings.of(config).forEach(worker -> workers.add(worker.name(), new ProgramWorker(worker, exec)));
         this.monitoring = new CoreMonitoring.Registries(services, workers, probeTypes);
     }
@@ -119,8 +118,8 @@ final class Controllers {
         return checks;
     }
 
-    LeadershipController leaderships() {
-        return leaderships;
+    NodeFailover failover() {
+        return failover;
     }
 
     CoreMonitoring.Registries monitoring() {
@@ -136,7 +135,7 @@ final class Controllers {
     void start(Path markerDirectory, IncarnationHistory starts) {
         if (config.setting("awa.master").filter("true"::equals).isPresent()
                 && !config.identity().witness()) {
-            leaderships.leadership(LeadershipStatus.MASTER);
+            failover.leadership(LeadershipStatus.MASTER);
         }
         if (runsPackages(config)) {
 
@@ -144,7 +143,7 @@ final class Controllers {
                     threads,
                     PackageSettings.of(config),
                     markerDirectory,
-                    leaderships,
+                    failover.leaderships(),
                     exec,
                     context,
                     starts.numbers()::contains)));
@@ -160,7 +159,7 @@ final class Controllers {
     List<Problem> problems() {
         return Stream.concat(
                         packages.stream().flatMap(each -> each.problems().stream()),
-                        leaderships.localProblems().stream())
+                        failover.leaderships().localProblems().stream())
                 .toList();
     }
 
@@ -169,12 +168,12 @@ final class Controllers {
         if (driver instanceof ScriptDriver script) {
             script.setExecutor(exec);
         }
-        leaderships.addHook(settings.name(), settings.leadership(), driver); // registered until the node is closed
+        failover.addHook(settings.name(), settings.leadership(), driver); // registered until the node is closed
     }
 
     /** Notifies the components of a new snapshot. Called from the loop only; returns immediately. */
     void snapshotChanged() {
-        isolated("the update of leaderships", leaderships::snapshotChanged);
+        isolated("the update of leaderships", failover::snapshotChanged);
         isolated("the search for unserved packages", unservedPackages::update);
         isolated("the update of services", services::snapshotChanged);
         isolated("the update of actions", executor::snapshotChanged);
@@ -197,6 +196,6 @@ final class Controllers {
      */
     void processEnded(String exitProofDigest) {
         packages.ifPresent(all -> all.processEnded(exitProofDigest));
-        leaderships.processEnded(exitProofDigest);
+        failover.processEnded(exitProofDigest);
     }
 }

@@ -3,6 +3,7 @@ package io.arewealive.core.node;
 import io.arewealive.Awa;
 import io.arewealive.StartException;
 import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.monitoring.command.CommandDispatcher;
 import io.arewealive.core.network.requests.NodeRequests;
@@ -14,6 +15,8 @@ import io.arewealive.event.AwaListener;
 import io.arewealive.event.EventStream;
 import io.arewealive.failover.Failover;
 import io.arewealive.heartbeat.Heartbeat;
+import io.arewealive.heartbeat.Monitoring;
+import io.arewealive.internal.FormerQuestions;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.LocalState;
 import java.time.Duration;
@@ -71,12 +74,22 @@ final class CoreAwa extends CoreCluster implements Awa {
     @Override
     @Deprecated
     public Questions questions() {
+        return new FormerQuestions(requests);
+    }
+
+    @Override
+    public Requests requests() {
         return requests;
     }
 
     @Override
     public Failover failover() {
         return failover;
+    }
+
+    @Override
+    public Monitoring monitoring() {
+        return monitoring;
     }
 
     @Override

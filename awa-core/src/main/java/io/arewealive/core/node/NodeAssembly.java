@@ -180,7 +180,57 @@ final class NodeAssembly {
         }
     }
 
+    /** The files and connections of the node. */
+    private record Opened(
+            Storage storage,
+            DataDirectory data,
+            FileLog log,
+            StartMode startMode,
+            Optional<UUID> cluster,
+            MachineSetup machineSetup,
+            Channel channel) {}
+
+    /** Where the other threads read what the loop publishes. */
+    private record Published(
+            SnapshotHolder snapshots, KeyHistory history, ReplicatedRecords records, StatusAssembler status) {}
+
+    /** The loop, and what runs beside it. */
+    private record Running(
+            NodeLoop loop,
+            Published published,
+            EventBus bus,
+            StoreWriter store,
+            LogWriter writer,
+            KeyWatches watches,
+            ManagementInterfaces interfaces,
+            boolean hasDiscovery) {
+        SnapshotHolder snapshots() {
+            return published.snapshots();
+        }
+    }
+
+    /** The controllers, and what they use. */
+    private record Active(
+            Controllers controllers,
+            ControllerContext context,
+            Controllers.Resources resources,
+            CoreEvents events,
+            NodeRequests requests,
+            CommandSubmitter commands,
+            EffectiveSettings settings) {}
+
+    /** Components are closed in the reverse order of their creation. */
     private Awa assemble() {
+        Opened opened = open();
+        Running running = startLoop(opened);
+        Active active = createControllers(opened, running);
+        followSnapshots(running, active);
+        CoreAwa awa = createApi(opened.data(), running, active);
+        beginWork(opened, running, active.controllers(), awa);
+        return awa;
+    }
+
+    private Opened open() {
         var keySource = new KeySource(config, wallClock);
         keys = keySource.openFile();
         var storage = closeSequence.add(new Storage(config, plan, wallClock, threads, () -> needsDatabase));
@@ -211,9 +261,17 @@ final class NodeAssembly {
             throw startMode.withPreviousAddress(e);
         }
         startMode.storeSettings(channel.port());
-        Node self = machineSetup.self(data.identity().node(), channel.port());
-        RecoveredState recovered = cluster.isPresent() ? log.recovered() : RecoveredState.empty();
-        var machine = new NodeMachine(machineSetup.setup(self, data), cluster, recovered, random, clock.get())
+        return new Opened(storage, data, log, startMode, cluster, machineSetup, channel);
+    }
+
+    private Running startLoop(Opened opened) {
+        Storage storage = opened.storage();
+        DataDirectory data = opened.data();
+        Channel channel = opened.channel();
+        Optional<UUID> cluster = opened.cluster();
+        Node self = opened.machineSetup().self(data.identity().node(), channel.port());
+        RecoveredState recovered = cluster.isPresent() ? opened.log().recovered() : RecoveredState.empty();
+        var machine = new NodeMachine(opened.machineSetup().setup(self, data), cluster, recovered, random, clock.get())
                 .inEpoch(data.identity().epoch());
         Optional<TieBreakerCaller> tieBreaker = storage.tieBreaker()
                 .map(place -> closeSequence.add(new TieBreakerCaller(
@@ -224,16 +282,8 @@ final class NodeAssembly {
         knownNodesWriter = data.path()
                 .map(directory -> closeSequence.add(new KnownNodesWriter(
                         threads, directory, () -> data.identity().clusterId())));
-        var snapshots = new SnapshotHolder(
-                FallbackStatus.initial(config.identity().cluster(), self, machineSetup.security(), wallClock.instant()),
-                System::nanoTime,
-                this::published);
-        var history = new KeyHistory();
-        var records = new ReplicatedRecords(() -> snapshots.latest().keys().view(), history);
-        var statusAssembler = new StatusAssembler(snapshots, records, threads, wallClock::instant, wording.style());
-        receiver.setStatusSupplier(() -> Optional.of(statusAssembler.status())
-                .filter(status -> !status.nodes().isEmpty())
-                .map(StatusCodec::encode));
+        Published published = createStatus(self, opened.machineSetup());
+        SnapshotHolder snapshots = published.snapshots();
         var bus = closeSequence.add(new EventBus(threads, config.retention().listenerQueue()));
         var store = new StoreWriter(
                 threads,
@@ -245,15 +295,15 @@ final class NodeAssembly {
         closeSequence.add(store);
         var writer = new LogWriter(
                 threads,
-                log,
+                opened.log(),
                 mailbox,
                 (wanted, total, bytes) ->
                         channel.send(wanted.to(), chunk(data.identity().epoch(), wanted, total, bytes)),
-                startMode.identityStore(log, channel));
+                opened.startMode().identityStore(opened.log(), channel));
         logClosed = writer.closed();
         closeSequence.add(writer);
         var reachabilityCheck = closeSequence.add(new ReachabilityCheck(threads, mailbox));
-        var watches = closeSequence.add(new KeyWatches(threads, history));
+        var watches = closeSequence.add(new KeyWatches(threads, published.history()));
         var dispatcher = new EffectDispatcher(
                 threads,
                 channel,
@@ -262,13 +312,13 @@ final class NodeAssembly {
                 calls,
                 snapshots,
                 bus,
-                history,
+                published.history(),
                 reachabilityCheck,
                 ask -> tieBreaker.ifPresent(given -> given.ask(ask)),
                 query -> discovery.ifPresent(given -> given.ask(query)));
         var loop = closeSequence.add(new NodeLoop(
                 threads, machine, mailbox, dispatcher, clock, failure -> loopFailed(failure, snapshots, channel)));
-        var managementInterfaces = closeSequence.add(new ManagementInterfaces(statusAssembler, threads));
+        var managementInterfaces = closeSequence.add(new ManagementInterfaces(published.status(), threads));
         closeSequence.add(channel);
         closeSequence.add(calls::close);
         Duration leaveTimeout = GracefulLeave.timeout(
@@ -279,6 +329,45 @@ final class NodeAssembly {
         writer.start();
         store.start(storeDelay(cluster.isPresent()));
         loop.start();
+        return new Running(loop, published, bus, store, writer, watches, managementInterfaces, discovery.isPresent());
+    }
+
+    private Published createStatus(Node self, MachineSetup machineSetup) {
+        var snapshots = new SnapshotHolder(
+                FallbackStatus.initial(config.identity().cluster(), self, machineSetup.security(), wallClock.instant()),
+                System::nanoTime,
+                this::published);
+        var history = new KeyHistory();
+        var records = new ReplicatedRecords(() -> snapshots.latest().keys().view(), history);
+        var statusAssembler = new StatusAssembler(snapshots, records, threads, wallClock::instant, wording.style());
+        receiver.setStatusSupplier(() -> Optional.of(statusAssembler.status())
+                .filter(status -> !status.nodes().isEmpty())
+                .map(StatusCodec::encode));
+        return new Published(snapshots, history, records, statusAssembler);
+    }
+
+    private NodeRequests createRequests(DataDirectory data, Channel channel, Running running) {
+        SnapshotHolder snapshots = running.snapshots();
+        var requests = closeSequence.add(new NodeRequests(
+                threads,
+                () -> snapshots.latest().status(), // only the list of nodes is used
+                (to, message) -> channel.send(to, MessageCodec.encode(message))));
+        receiver.setRequestListener((from, sender, message) -> {
+            // An instance with a copy of the database has the id of the cluster, too.
+            boolean isMember = !running.hasDiscovery()
+                    || snapshots.latest().table().nodes().stream()
+                            .anyMatch(node -> node.id().equals(from));
+            if (isMember && data.identity().clusterId().equals(Optional.of(sender))) {
+                requests.received(from, message);
+            }
+        });
+        return requests;
+    }
+
+    private Active createControllers(Opened opened, Running running) {
+        DataDirectory data = opened.data();
+        SnapshotHolder snapshots = running.snapshots();
+        StatusAssembler statusAssembler = running.published().status();
 
         LongSupplier nanos = () -> clock.get().nanos();
         var commands = new CommandSubmitter(calls, wording);
@@ -288,47 +377,37 @@ final class NodeAssembly {
         var context = new ControllerContext(
                 data.identity().incarnation(),
                 snapshots::latest,
-                records,
+                running.published().records(),
                 commands.by(LeadershipController.author(name))::submit,
                 guard,
                 nanos,
                 wallClock::instant);
-        var events = new CoreEvents(snapshots, bus, store);
-        var requests = closeSequence.add(new NodeRequests(
-                threads,
-                () -> snapshots.latest().status(), // only the list of nodes is used
-                (to, message) -> channel.send(to, MessageCodec.encode(message))));
-        receiver.setRequestListener((from, sender, message) -> {
-            // An instance with a copy of the database has the id of the cluster, too.
-            boolean isMember = discovery.isEmpty()
-                    || snapshots.latest().table().nodes().stream()
-                            .anyMatch(node -> node.id().equals(from));
-            if (isMember && data.identity().clusterId().equals(Optional.of(sender))) {
-                requests.received(from, message);
-            }
-        });
+        var events = new CoreEvents(snapshots, running.bus(), running.store());
+        NodeRequests requests = createRequests(data, opened.channel(), running);
         var resources = new Controllers.Resources(
-                exec,
-                events,
-                requests.asRequests(),
-                statusAssembler::status,
-                data.path(),
-                calls.startup(),
-                new LeaseTimes(config));
+                exec, events, requests, statusAssembler::status, data.path(), calls.startup(), new LeaseTimes(config));
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
-        statusAssembler.setLocalProblems(() -> Stream.concat(controllers.problems().stream(), storage.problems())
+        statusAssembler.setLocalProblems(() -> Stream.concat(
+                        controllers.problems().stream(), opened.storage().problems())
                 .toList());
         statusAssembler.setSources(
-                controllers.leaderships()::drivers, controllers.leaderships().jobs()::conflicts);
-        var settings = new EffectiveSettings(config.withPort(channel.port()), snapshots);
+                controllers.failover().leaderships()::drivers,
+                controllers.failover().jobs()::conflicts);
+        var settings = new EffectiveSettings(config.withPort(opened.channel().port()), snapshots);
+        return new Active(controllers, context, resources, events, requests, commands, settings);
+    }
+
+    private void followSnapshots(Running running, Active active) {
+        SnapshotHolder snapshots = running.snapshots();
+        Controllers controllers = active.controllers();
         var adoption = closeSequence.add(new SettingsAdoption(
                 threads,
                 config,
-                resources.leases(),
+                active.resources().leases(),
                 snapshots,
-                resources.requests(),
-                new CoreSettings(settings, commands.by(LeadershipController.author(name)))));
-        var idleLog = new IdleLog(statusAssembler::status);
+                active.requests(),
+                new CoreSettings(active.settings(), active.commands().by(LeadershipController.author(name)))));
+        var idleLog = new IdleLog(running.published().status()::status);
         onSnapshot = () -> {
             controllers.snapshotChanged();
             controllers.isolated("the comparison of settings", adoption::snapshotChanged);
@@ -339,48 +418,51 @@ final class NodeAssembly {
                     () -> idleLog.update(
                             !canWork
                                     && !plan.standalone()
-                                    && controllers.leaderships().hasWork(),
-                            nanos.getAsLong()));
+                                    && controllers.failover().hasWork(),
+                            threads.nowNanos()));
             if (snapshots.latest().joined()) {
-                store.openNow();
+                running.store().openNow();
             }
         };
-        plan.resource(TestHooks.class)
-                .ifPresent(hooks -> hooks.attach(
-                        loop, failure -> loopFailed(failure, snapshots, channel), controllers.leaderships()));
+    }
+
+    private CoreAwa createApi(DataDirectory data, Running running, Active active) {
+        SnapshotHolder snapshots = running.snapshots();
+        StatusAssembler statusAssembler = running.published().status();
+        Controllers controllers = active.controllers();
+        NodeRequests requests = active.requests();
+        LongSupplier nanos = active.context().nanos();
         var sources = new CoreCluster.Sources(
                 snapshots,
                 statusAssembler,
-                new CoreKeyValue.Sources(snapshots, history, watches, nanos),
+                new CoreKeyValue.Sources(snapshots, running.published().history(), running.watches(), nanos),
                 new CoreLog.Sources(
                         snapshots,
                         new Backups(config.identity().cluster(), calls, nanos),
-                        () -> disk(writer.status()),
+                        () -> disk(running.writer().status()),
                         nanos),
-                events,
-                settings,
-                exec,
+                active.events(),
+                active.settings(),
+                active.resources().exec(),
                 controllers.checks(),
-                controllers.leaderships().jobs(),
+                controllers.failover().jobs(),
                 new CommandDispatcher.CommandContext(
                         statusAssembler::status,
                         () -> snapshots.latest().joined(),
-                        records,
-                        requests.asRequests(),
+                        running.published().records(),
+                        requests,
                         controllers.checks(),
-                        context::clusterTime,
+                        active.context()::clusterTime,
                         new CoreKeyOperations(
-                                config.identity().cluster(),
-                                keyRenewal(requests, snapshots),
-                                controllers.leaderships())));
-        HostReport.answer(requests.asRequests());
-        var awa = new CoreAwa(
+                                config.identity().cluster(), keyRenewal(requests, snapshots), controllers.failover())));
+        HostReport.answer(requests);
+        return new CoreAwa(
                 sources,
-                commands,
-                controllers.leaderships(),
+                active.commands(),
+                controllers.failover(),
                 controllers.monitoring(),
                 requests,
-                bus,
+                running.bus(),
                 () -> new LocalState(
                         lifecycle.phase(snapshots.latest()),
                         snapshots.age(),
@@ -388,12 +470,22 @@ final class NodeAssembly {
                         data.path()),
                 plan.failFast(),
                 closeSequence);
+    }
+
+    private void beginWork(Opened opened, Running running, Controllers controllers, CoreAwa awa) {
+        DataDirectory data = opened.data();
+        Channel channel = opened.channel();
+        SnapshotHolder snapshots = running.snapshots();
+        ManagementInterfaces managementInterfaces = running.interfaces();
+        plan.resource(TestHooks.class)
+                .ifPresent(hooks -> hooks.attach(
+                        running.loop(), failure -> loopFailed(failure, snapshots, channel), controllers.failover()));
         controllers.start(markerDirectory(data), data.identity().starts());
         receiver.onExitNotice(secret -> controllers.processEnded(CrashNotifier.digestOf(secret)));
         closeSequence.add(managementInterfaces::closeBeforeStop);
         managementInterfaces.open(awa, config, plan, keys.map(present -> present::serverWithoutClientKey));
         watchSharedSettings(snapshots, managementInterfaces);
-        closeSequence.add(controllers.leaderships()::finishWork); // while runs can still use the whole node
+        closeSequence.add(controllers.failover()::finishWork); // while runs can still use the whole node
         closeSequence.add(() -> clockLagMillis =
                 Math.max(0, MajorityClock.offsetMillis(snapshots.latest().status())));
         closeSequence.add(data::announceClose);
@@ -403,9 +495,8 @@ final class NodeAssembly {
                     "node={} listens on {}, where other hosts cannot reach it; to allow that, set {}",
                     name,
                     Node.address(config.network().bind(), channel.port()),
-                    settingsForOtherHosts(discovery.isPresent()));
+                    settingsForOtherHosts(running.hasDiscovery()));
         }
-        return awa;
     }
 
     /** Returns what keeps a node on loopback. An embedded node with keys listens there only if {@code awa.bind} says so. */
@@ -440,7 +531,7 @@ final class NodeAssembly {
                 .map(NodeStatus::name)
                 .toList();
         return keys.filter(unused -> !config.start().discovery().keysInDatabase())
-                .map(present -> new KeyRenewal(present, requests.asRequests(), nodes));
+                .map(present -> new KeyRenewal(present, requests, nodes));
     }
 
     private DiscoveryCaller openDiscovery(DiscoveryTable table, DataDirectory data) {

@@ -1,7 +1,7 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.leadership.NodeFailover;
 import io.arewealive.core.network.JGroupsChannel;
 import io.arewealive.core.runtime.NodeLoop;
 import io.arewealive.node.NodeId;
@@ -29,7 +29,7 @@ public final class TestHooks {
         crash.run();
     }
 
-    /** See {@link LeadershipController#evaluateAfter}. */
+    /** See {@link NodeFailover#evaluateAfter}. */
     public void evaluateAfter(Runnable action) {
         evaluation.accept(action);
     }
@@ -44,12 +44,12 @@ public final class TestHooks {
         channel.acceptOnly(isReachable);
     }
 
-    void attach(NodeLoop loop, Consumer<Throwable> loopFailed, LeadershipController leaderships) {
-        evaluation = leaderships::evaluateAfter;
+    void attach(NodeLoop loop, Consumer<Throwable> loopFailed, NodeFailover failover) {
+        evaluation = failover::evaluateAfter;
         crash = () -> {
             loop.close();
             loopFailed.accept(new IllegalStateException("a test has killed this node"));
-            leaderships.abandon();
+            failover.abandon();
         };
     }
 }

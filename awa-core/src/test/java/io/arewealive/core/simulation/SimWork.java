@@ -32,7 +32,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** The exclusive work of a process. It evaluates the real rules whenever {@code LeadershipController} would. */
+/** The exclusive work of a process. It evaluates the real rules whenever {@code NodeFailover} would. */
 final class SimWork {
     private static final List<String> LEADERSHIPS = List.of("a", "b");
     private static final long MAX_STOP_NANOS = 170 * MILLI;

@@ -3,6 +3,7 @@ package io.arewealive.test;
 import io.arewealive.Awa;
 import io.arewealive.Cluster;
 import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
 import io.arewealive.check.Checks;
 import io.arewealive.config.Settings;
 import io.arewealive.event.AwaListener;
@@ -13,6 +14,7 @@ import io.arewealive.failover.Failover;
 import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Packages;
 import io.arewealive.heartbeat.Heartbeat;
+import io.arewealive.internal.FormerQuestions;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
@@ -224,6 +226,11 @@ public final class InMemoryAwa implements Awa {
     @Override
     @Deprecated
     public Questions questions() {
+        return new FormerQuestions(requests);
+    }
+
+    @Override
+    public Requests requests() {
         return requests;
     }
 

@@ -14,6 +14,7 @@ import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
+import io.arewealive.internal.CurrentFailover;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.part.Registration;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Leaderships, schedules and locks of an in-memory node. Callers of the methods beyond {@link Failover} hold the node's monitor. */
-final class InMemoryFailover implements Failover {
+final class InMemoryFailover implements CurrentFailover {
 
     private final NodeContext node;
     private final TaskThreads threads;
@@ -109,21 +110,18 @@ final class InMemoryFailover implements Failover {
     }
 
     @Override
-    @Deprecated
-    public Registration addDriver(String name, String leadership, Driver driver) {
+    public Registration addHook(String name, String leadership, Driver driver) {
         throw InMemoryAwa.unsupported("failover().addHook()");
     }
 
     @Override
-    @Deprecated
-    public Attendance attend(DriverStatus status, Duration stop, Duration wait) {
-        throw InMemoryAwa.unsupported("failover().attend()");
+    public Attendance pollRemoteHook(DriverStatus status, Duration stop, Duration wait) {
+        throw InMemoryAwa.unsupported("failover().pollRemoteHook()");
     }
 
     @Override
-    @Deprecated
-    public void dismiss(String driver) {
-        throw InMemoryAwa.unsupported("failover().dismiss()");
+    public void removeRemoteHook(String driver) {
+        throw InMemoryAwa.unsupported("failover().removeRemoteHook()");
     }
 
     void interruptLockedTasks() {

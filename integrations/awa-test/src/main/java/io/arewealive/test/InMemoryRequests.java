@@ -1,8 +1,9 @@
 package io.arewealive.test;
 
 import io.arewealive.ask.Answer;
-import io.arewealive.ask.QuestionHandler;
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.RequestHandler;
+import io.arewealive.ask.Requests;
+import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -11,24 +12,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Passes the requests of an in-memory node to its own handlers, on the calling thread. Thread-safe. */
-@SuppressWarnings("deprecation") // it also serves callers of the former names
-final class InMemoryRequests implements Questions {
+final class InMemoryRequests implements Requests {
 
     private static final int MAX_TOPIC_LENGTH = 64;
 
-    private final Map<String, QuestionHandler> handlers = new ConcurrentHashMap<>();
+    private final Map<String, RequestHandler> handlers = new ConcurrentHashMap<>();
 
     @Override
-    @Deprecated
-    public Handling answer(String topic, QuestionHandler handler) {
+    public Registration handle(String topic, RequestHandler handler) {
         requireTopic(topic);
         handlers.put(topic, handler);
         return () -> handlers.remove(topic, handler);
     }
 
     @Override
-    @Deprecated
-    public void ask(
+    public void send(
             String topic, Collection<String> nodes, byte[] question, Duration timeout, Consumer<Answer> listener) {
         requireTopic(topic);
         InMemoryKeyValue.requireTimeout(timeout);
@@ -47,12 +45,12 @@ final class InMemoryRequests implements Questions {
     }
 
     private Answer handle(String topic, byte[] question) {
-        QuestionHandler handler = handlers.get(topic);
+        RequestHandler handler = handlers.get(topic);
         if (handler == null) {
             return refused("no handler is registered for " + topic + " on that node");
         }
         try {
-            byte[] answer = handler.answer(InMemoryAwa.NODE, question.clone());
+            byte[] answer = handler.handle(InMemoryAwa.NODE, question.clone());
             return answer.length > MAX_BYTES
                     ? refused("the answer has " + answer.length + " bytes, more than " + MAX_BYTES)
                     : new Answer.Given(InMemoryAwa.NODE, answer.clone());

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Access of the {@link LeadershipController} to its node.
+ * Access of a controller to its node.
  *
  * @param incarnation the incarnation of the node, which increases with each start
  * @param snapshot returns the latest snapshot of the node

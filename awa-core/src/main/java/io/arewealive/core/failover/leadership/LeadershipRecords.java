@@ -5,10 +5,8 @@ import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.node.NodeId;
-import java.time.Instant;
-import java.util.OptionalLong;
 
-/** The records of leaderships, candidates and locks. */
+/** The records of leaderships and candidates. */
 final class LeadershipRecords {
 
     /** The holder of a leadership, by its name. The record is bound to a lease whose number is the fencing token. */
@@ -52,38 +50,6 @@ final class LeadershipRecords {
                     fields.text("group", ""),
                     fields.text("failure", ""),
                     fields.text("formerFailure", "")));
-
-    /** The holder of a lock, by its name. */
-    static final RecordType<LockHolder> LOCKS = RecordType.in(
-            KvState.LOCKS,
-            (holder, fields) -> fields.put("node", holder.node())
-                    .put("name", holder.name())
-                    .put("since", holder.since())
-                    .putIfSet("request", holder.request())
-                    .put("token", holder.token()),
-            fields -> new LockHolder(
-                    fields.node("node"),
-                    fields.text("name"),
-                    fields.time("since"),
-                    fields.text("request", ""),
-                    fields.findNumber("token")));
-
-    /**
-     * The holder of a lock, and since when it holds it.
-     *
-     * @param request distinguishes the attempts of one node
-     * @param token the fencing token, if that is no longer the number of the lease
-     */
-    record LockHolder(NodeId node, String name, Instant since, String request, OptionalLong token) {
-
-        LockHolder withToken(long number) {
-            return new LockHolder(node, name, since, request, OptionalLong.of(number));
-        }
-
-        boolean isSameRequest(LockHolder other) {
-            return node.equals(other.node) && request.equals(other.request);
-        }
-    }
 
     private LeadershipRecords() {}
 

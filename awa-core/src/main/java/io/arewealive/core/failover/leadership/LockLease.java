@@ -5,7 +5,7 @@ import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
+import io.arewealive.core.failover.leadership.LockRecords.LockHolder;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
@@ -105,8 +105,8 @@ final class LockLease {
                 .get()
                 .keys()
                 .view()
-                .find(LeadershipRecords.LOCKS.key(name))
-                .filter(entry -> LeadershipRecords.LOCKS
+                .find(LockRecords.LOCKS.key(name))
+                .filter(entry -> LockRecords.LOCKS
                         .find(name, entry.value())
                         .filter(holder::isSameRequest)
                         .isPresent())
@@ -115,7 +115,7 @@ final class LockLease {
 
     private KvWrite set(LockHolder content) {
         return new KvWrite.SetAtRevision(
-                LeadershipRecords.LOCKS.key(name), revision, LeadershipRecords.LOCKS.write(content), KvWrite.NEW_LEASE);
+                LockRecords.LOCKS.key(name), revision, LockRecords.LOCKS.write(content), KvWrite.NEW_LEASE);
     }
 
     private void write(List<KvWrite> writes, Duration timeout, Consumer<Outcome> then) {

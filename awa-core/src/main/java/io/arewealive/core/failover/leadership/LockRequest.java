@@ -86,7 +86,7 @@ record LockRequest(
     }
 
     private boolean appearsAvailable() {
-        return context.hasQuorum() && context.records().snapshot().revision(LeadershipRecords.LOCKS, name) == 0;
+        return context.hasQuorum() && context.records().snapshot().revision(LockRecords.LOCKS, name) == 0;
     }
 
     /** A lock that this node is still releasing is not held by anyone, so the caller waits for that. */
@@ -109,7 +109,7 @@ record LockRequest(
 
     private LockAttempt writeOnce(Duration timeout) {
         ClusterStatus status = context.snapshot().get().status();
-        var holder = new LeadershipRecords.LockHolder(
+        var holder = new LockRecords.LockHolder(
                 status.viewerId(), status.viewer(), context.wall().get(), newId.get(), OptionalLong.empty());
         var lock = new HeldLock(context, waits, new LockLease(context, name, holder), releases, atMost);
         Outcome outcome = waits.outcomeOf(then -> lock.acquire(atMost, timeout, then));

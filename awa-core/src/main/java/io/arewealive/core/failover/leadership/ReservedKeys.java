@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
@@ -18,14 +17,11 @@ public final class ReservedKeys {
     public static final String PACKAGE_PRESENCES = "presence/";
 
     private static final List<String> PREFIXES = Stream.concat(
-                    JobRecords.prefixes().stream(),
+                    Stream.concat(JobRecords.prefixes().stream(), LockRecords.prefixes().stream()),
                     Stream.of(
                             KvKeys.OWN + PACKAGE_PRESENCES,
                             LeadershipRecords.HOLDERS.prefix(),
-                            LeadershipRecords.CANDIDATES.prefix(),
-                            LeadershipRecords.LOCKS.prefix(),
-                            KvKeys.OWN + KvState.LOCK_ENDS,
-                            LockQueue.WAITERS.prefix()))
+                            LeadershipRecords.CANDIDATES.prefix()))
             .toList();
 
     private ReservedKeys() {}

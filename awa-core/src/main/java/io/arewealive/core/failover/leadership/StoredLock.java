@@ -1,6 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.failover.leadership.LeadershipRecords.LockHolder;
+import io.arewealive.core.failover.leadership.LockRecords.LockHolder;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KeyValue;
@@ -28,8 +28,7 @@ public record StoredLock(String name, Optional<String> holder, Optional<Instant>
         String after = "";
         KvListing page;
         do {
-            page = store.list(
-                            LeadershipRecords.LOCKS.prefix(), after, KeyValue.MAX_RESULTS, Consistency.LINEAR, timeout)
+            page = store.list(LockRecords.LOCKS.prefix(), after, KeyValue.MAX_RESULTS, Consistency.LINEAR, timeout)
                     .orElseThrow();
             for (String name : page.children()) {
                 after = name;
@@ -48,10 +47,10 @@ public record StoredLock(String name, Optional<String> holder, Optional<Instant>
     }
 
     private static Optional<StoredLock> read(KeyValue store, String name, Consistency consistency, Duration timeout) {
-        return store.get(LeadershipRecords.LOCKS.key(name), consistency, timeout)
+        return store.get(LockRecords.LOCKS.key(name), consistency, timeout)
                 .orElseThrow()
                 .map(entry -> {
-                    Optional<LockHolder> holder = LeadershipRecords.LOCKS.find(name, entry.value());
+                    Optional<LockHolder> holder = LockRecords.LOCKS.find(name, entry.value());
                     long token = holder.map(LockHolder::token)
                             .orElse(OptionalLong.empty())
                             .orElse(entry.lease());

@@ -1,8 +1,7 @@
 package io.arewealive.core.network.requests;
 
 import io.arewealive.ask.Answer;
-import io.arewealive.ask.QuestionHandler;
-import io.arewealive.ask.Questions;
+import io.arewealive.ask.RequestHandler;
 import io.arewealive.ask.Requests;
 import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
@@ -11,6 +10,7 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.RequestRefusal;
 import io.arewealive.node.NodeId;
+import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -33,8 +33,7 @@ import java.util.function.Supplier;
  * Sends requests of this node to other nodes and handles requests that it receives. The number of pending requests is limited; further
  * requests are refused with that reason. Thread-safe.
  */
-@SuppressWarnings("deprecation") // it also serves callers of the former names
-public final class NodeRequests implements Questions, AutoCloseable {
+public final class NodeRequests implements Requests, AutoCloseable {
 
     private static final int MAX_PENDING = 10_000;
     private static final int MAX_QUEUED = 256;
@@ -46,7 +45,7 @@ public final class NodeRequests implements Questions, AutoCloseable {
 
     private final Supplier<ClusterStatus> status;
     private final BiConsumer<NodeId, Message> send;
-    private final Map<String, QuestionHandler> handlers = new ConcurrentHashMap<>();
+    private final Map<String, RequestHandler> handlers = new ConcurrentHashMap<>();
     private final Map<Long, PendingQuestion> pending = new ConcurrentHashMap<>();
     private final AtomicLong lastNumber = new AtomicLong();
     private final ElasticExecutor executor;
@@ -73,8 +72,7 @@ public final class NodeRequests implements Questions, AutoCloseable {
     }
 
     @Override
-    @Deprecated
-    public Handling answer(String topic, QuestionHandler handler) {
+    public Registration handle(String topic, RequestHandler handler) {
         requireTopic(topic);
         handlers.put(topic, handler);
         return () -> handlers.remove(topic, handler);
@@ -96,8 +94,7 @@ public final class NodeRequests implements Questions, AutoCloseable {
     }
 
     @Override
-    @Deprecated
-    public void ask(
+    public void send(
             String topic, Collection<String> nodes, byte[] question, Duration timeout, Consumer<Answer> listener) {
         requireTopic(topic);
         if (question.length > Requests.MAX_BYTES) {
@@ -196,12 +193,12 @@ public final class NodeRequests implements Questions, AutoCloseable {
     }
 
     private Message.Reply answered(NodeId from, Message.Request question) {
-        QuestionHandler handler = handlers.get(question.topic());
+        RequestHandler handler = handlers.get(question.topic());
         if (handler == null) {
             return refusal(question, "no handler is registered for " + question.topic() + " on that node");
         }
         try {
-            byte[] answer = handler.answer(nameOf(from), question.body().array().clone());
+            byte[] answer = handler.handle(nameOf(from), question.body().array().clone());
             return answer.length > Requests.MAX_BYTES
                     ? refusal(question, "the answer has " + answer.length + " bytes, more than " + Requests.MAX_BYTES)
                     : new Message.Reply(question.number(), "", Bytes.owning(answer.clone()));

@@ -10,6 +10,6 @@ class LeadershipRecordsTest {
         StoredTexts.assertUnchanged("leader", LeadershipRecords.HOLDERS);
         StoredTexts.assertUnchanged("candidate", LeadershipRecords.CANDIDATES);
 
-        StoredTexts.assertUnchanged("lock", LeadershipRecords.LOCKS);
+        StoredTexts.assertUnchanged("lock", LockRecords.LOCKS);
     }
 }

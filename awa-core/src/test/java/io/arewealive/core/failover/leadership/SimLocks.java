@@ -46,8 +46,8 @@ public final class SimLocks {
     /** Returns the fencing token of the work that a record with a lease permits. */
     public static long tokenOf(KvChange change) {
         return change.value()
-                .filter(any -> change.key().equals(LeadershipRecords.LOCKS.key(NAME)))
-                .flatMap(value -> LeadershipRecords.LOCKS.find(NAME, value))
+                .filter(any -> change.key().equals(LockRecords.LOCKS.key(NAME)))
+                .flatMap(value -> LockRecords.LOCKS.find(NAME, value))
                 .map(holder -> holder.token().orElse(change.lease()))
                 .orElse(change.lease());
     }

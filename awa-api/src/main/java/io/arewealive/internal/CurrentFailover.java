@@ -1,0 +1,38 @@
+package io.arewealive.internal;
+
+import io.arewealive.failover.Attendance;
+import io.arewealive.failover.Driver;
+import io.arewealive.failover.DriverStatus;
+import io.arewealive.failover.Failover;
+import io.arewealive.part.Registration;
+import java.time.Duration;
+
+/** Lets AWA's own implementations define the current names only. In {@link Failover} the former ones stay abstract, because users implement them. */
+public interface CurrentFailover extends Failover {
+    @Override
+    Registration addHook(String name, String leadership, Driver hook);
+
+    @Override
+    Attendance pollRemoteHook(DriverStatus status, Duration stop, Duration wait) throws InterruptedException;
+
+    @Override
+    void removeRemoteHook(String hook);
+
+    @Override
+    @Deprecated
+    default Registration addDriver(String name, String leadership, Driver driver) {
+        return addHook(name, leadership, driver);
+    }
+
+    @Override
+    @Deprecated
+    default Attendance attend(DriverStatus status, Duration stop, Duration wait) throws InterruptedException {
+        return pollRemoteHook(status, stop, wait);
+    }
+
+    @Override
+    @Deprecated
+    default void dismiss(String driver) {
+        removeRemoteHook(driver);
+    }
+}

@@ -1,0 +1,51 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.records.RecordType;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.node.NodeId;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** The records of locks. */
+final class LockRecords {
+    /** The holder of a lock, by its name. */
+    static final RecordType<LockHolder> LOCKS = RecordType.in(
+            KvState.LOCKS,
+            (holder, fields) -> fields.put("node", holder.node())
+                    .put("name", holder.name())
+                    .put("since", holder.since())
+                    .putIfSet("request", holder.request())
+                    .put("token", holder.token()),
+            fields -> new LockHolder(
+                    fields.node("node"),
+                    fields.text("name"),
+                    fields.time("since"),
+                    fields.text("request", ""),
+                    fields.findNumber("token")));
+
+    /**
+     * The holder of a lock, and since when it holds it.
+     *
+     * @param request distinguishes the attempts of one node
+     * @param token the fencing token, if that is no longer the number of the lease
+     */
+    record LockHolder(NodeId node, String name, Instant since, String request, OptionalLong token) {
+
+        LockHolder withToken(long number) {
+            return new LockHolder(node, name, since, request, OptionalLong.of(number));
+        }
+
+        boolean isSameRequest(LockHolder other) {
+            return node.equals(other.node) && request.equals(other.request);
+        }
+    }
+
+    private LockRecords() {}
+
+    /** Returns the prefixes of all keys that locks use. */
+    static List<String> prefixes() {
+        return List.of(LOCKS.prefix(), KvKeys.OWN + KvState.LOCK_ENDS, LockQueue.WAITERS.prefix());
+    }
+}

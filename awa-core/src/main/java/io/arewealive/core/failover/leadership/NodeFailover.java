@@ -1,0 +1,322 @@
+package io.arewealive.core.failover.leadership;
+
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.jobs.JobController;
+import io.arewealive.core.failover.jobs.JobRecords;
+import io.arewealive.core.failover.rules.LeadershipRules;
+import io.arewealive.core.failover.rules.LeaseTiming;
+import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.schedule.ScheduleRules;
+import io.arewealive.core.process.guard.CrashNotifier;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.runtime.StartupWait;
+import io.arewealive.failover.Attendance;
+import io.arewealive.failover.ClusterLock;
+import io.arewealive.failover.Driver;
+import io.arewealive.failover.DriverStatus;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobTask;
+import io.arewealive.failover.LeaderTask;
+import io.arewealive.failover.Leadership;
+import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.failover.LockAttempt;
+import io.arewealive.failover.Schedule;
+import io.arewealive.failover.ScheduledTask;
+import io.arewealive.internal.CurrentFailover;
+import io.arewealive.internal.WorkNames;
+import io.arewealive.part.Registration;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+
+/** Implements {@link Failover}, and owns the thread that evaluates leaderships, jobs and locks. It starts with the first of these. Thread-safe. */
+public final class NodeFailover implements CurrentFailover, LeadershipController.RuleThread, AutoCloseable {
+    private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
+
+    /** How long {@link #close} waits for the thread in all, once the hooks are stopped. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** The part of it for tasks and listeners. */
+    private static final Duration STOP_TIMEOUT = Duration.ofMillis(1_500);
+
+    /** The same after a wait for jobs: without a quorum, leaving needs the rest of the time to close. */
+    private static final Duration LATE_STOP_TIMEOUT = Duration.ofMillis(250);
+
+    private final Threads threads;
+    private final ControllerContext context;
+    private final Function<NodeSnapshot, LeaseTiming> timing;
+    private final LeadershipController leaderships;
+    private final JobController jobs;
+    private final NodeLocks locks;
+    private final Queue<Runnable> pendingFacts = new ConcurrentLinkedQueue<>();
+    private final CountDownLatch done = new CountDownLatch(1);
+    private final Thread thread;
+    private volatile boolean started;
+    private volatile boolean closing;
+    private volatile boolean hasWaitedForWork;
+    private volatile boolean waitsForTurn;
+
+    // used by that thread only
+    private final LeadershipRules elections;
+    private final ScheduleRules schedules;
+
+    /** @param timing returns the duration of leases according to the settings of the cluster */
+    public NodeFailover(
+            Threads threads,
+            ControllerContext context,
+            Function<NodeSnapshot, LeaseTiming> timing,
+            StartupWait startup) {
+        this.threads = threads;
+        this.context = context;
+        this.timing = timing;
+        String exitProofDigest =
+                context.guard().map(CrashNotifier::secretDigest).orElse("");
+        LeaseTiming initial = timing.apply(context.snapshot().get());
+        this.elections = new LeadershipRules(context.incarnation(), exitProofDigest, initial);
+        this.schedules = new ScheduleRules(context.incarnation(), exitProofDigest, initial);
+        this.leaderships = new LeadershipController(threads, context, elections, this);
+        this.jobs = new JobController(
+                threads,
+                schedules,
+                this::submit,
+                (command, then) -> context.store().submit(command, JobDecision.WRITE_TIMEOUT, then),
+                context::clusterTime);
+        this.locks = new NodeLocks(context, new CallerWaits(), startup, () -> submit(() -> {}));
+        this.thread = threads.restarting("awa-leadership-" + threads.node(), this::run);
+        context.records().addListener(() -> LockSupport.unpark(thread));
+    }
+
+    public LeadershipController leaderships() {
+        return leaderships;
+    }
+
+    public JobController jobs() {
+        return jobs;
+    }
+
+    /** Returns whether this node has a job or is a candidate. */
+    public boolean hasWork() {
+        return jobs.hasJobs() || leaderships.isCandidate();
+    }
+
+    /** Reports that the process with this exit proof has ended, on whichever node it ran. */
+    public synchronized void processEnded(String exitProofDigest) {
+        if (started) {
+            submit(() -> elections.processEnded(exitProofDigest));
+            submit(() -> schedules.processEnded(exitProofDigest));
+        }
+    }
+
+    /** Runs an action after all earlier registrations have taken effect, and then evaluates the rules with the current time. */
+    public synchronized void evaluateAfter(Runnable action) {
+        if (started) {
+            submit(action);
+        } else {
+            action.run();
+        }
+    }
+
+    /** Stops all leader tasks and ends the thread, so that {@link #close} does not wait for writes of a node that a test has crashed. */
+    public void abandon() {
+        leaderships.withdrawAll();
+        jobs.abort();
+        evaluateAfter(thread::interrupt);
+    }
+
+    /** Called on the event loop's thread when a new snapshot of the node has been published. */
+    public void snapshotChanged() {
+
+        leaderships.snapshotChanged();
+        if (waitsForTurn) {
+            LockSupport.unpark(thread);
+        }
+        if (!started && JobRecords.existIn(context.records().snapshot())) {
+            startThread(); // a node without jobs reports lost and overdue runs, too
+        }
+    }
+
+    @Override
+    public Leadership leadership(String name, LeadershipOptions options) {
+        return leaderships.leadership(name, options);
+    }
+
+    @Override
+    public Optional<String> leaderOf(String name) {
+        return leaderships.leaderOf(name);
+    }
+
+    @Override
+    public boolean isLeader(String name) {
+        return leaderships.isLeader(name);
+    }
+
+    @Override
+    public Registration addHook(String name, String leadership, Driver hook) {
+        return leaderships.addHook(name, leadership, hook);
+    }
+
+    @Override
+    public Attendance pollRemoteHook(DriverStatus status, Duration stop, Duration wait) throws InterruptedException {
+        return leaderships.pollRemoteHook(status, stop, wait);
+    }
+
+    @Override
+    public void removeRemoteHook(String hook) {
+        leaderships.removeRemoteHook(hook);
+    }
+
+    @Override
+    public Registration schedule(String name, Schedule schedule, ScheduledTask task) {
+        Objects.requireNonNull(task, "task");
+        return schedule(name, schedule, JobOptions.DEFAULT, run -> task.run(run.due()));
+    }
+
+    @Override
+    public Registration schedule(String name, Schedule schedule, JobOptions options, JobTask task) {
+        Objects.requireNonNull(options, "options");
+        Objects.requireNonNull(task, "task");
+        WorkNames.requireOfJob(name);
+        begin();
+        return jobs.register(name, schedule, options, task);
+    }
+
+    @Override
+    public Optional<ClusterLock> tryLock(String name, Duration atMost) {
+        return attemptLock(name, atMost).acquired();
+    }
+
+    @Override
+    public LockAttempt attemptLock(String name, Duration atMost) {
+        return lockRequest(name, atMost).attempt();
+    }
+
+    @Override
+    public LockAttempt attemptRun(String name, Duration atMost, LeaderTask task) throws Exception {
+        return lockRequest(name, atMost).run(task, this::keepRenewing);
+    }
+
+    private synchronized Registration keepRenewing(LockedTask task) {
+        begin();
+        return locks.keepRenewing(task);
+    }
+
+    @Override
+    public LockAttempt awaitLock(String name, Duration atMost, Duration timeout) throws InterruptedException {
+        return lockRequest(name, atMost).await(timeout, this::begin);
+    }
+
+    private LockRequest lockRequest(String name, Duration atMost) {
+        WorkNames.requireOfLock(name);
+        begin();
+        return locks.request(name, atMost);
+    }
+
+    @Override
+    public synchronized void begin() {
+        if (closing) {
+            throw new IllegalStateException("this node is closed");
+        }
+        startThread();
+    }
+
+    private synchronized void startThread() {
+        if (!started && !closing) {
+            started = true;
+            thread.start();
+        }
+    }
+
+    @Override
+    public void submit(Runnable fact) {
+        pendingFacts.add(fact);
+        LockSupport.unpark(thread);
+    }
+
+    private long now() {
+        return context.nanos().getAsLong();
+    }
+
+    private void run() {
+        boolean isLast = false;
+        while (!isLast && !isDone()) {
+            isLast = thread.isInterrupted(); // only an evaluation stops the tasks that were closed before
+            for (Runnable fact = pendingFacts.poll(); fact != null; fact = pendingFacts.poll()) {
+                threads.reportingFailures(thread.getName(), fact).run();
+            }
+            RecordSnapshot records = context.records().snapshot();
+            leaderships.evaluate(records, timing.apply(context.snapshot().get()));
+            jobs.evaluate(
+                    records,
+                    context.snapshot().get(),
+                    timing.apply(context.snapshot().get()));
+            context.guard()
+                    .filter(guard -> !elections.isDone() || !schedules.isDone())
+                    .ifPresent(this::updateRecipients);
+            waitsForTurn = elections.isWaitingForTurn() || schedules.isWaitingForOthers();
+            long deadline = Math.min(locks.tick(), Math.min(elections.deadlineNanos(), schedules.deadlineNanos()));
+            long nanos = Math.min(deadline - now(), records.isComplete() ? MAX_WAIT_NANOS : RETRY_NANOS);
+            if (nanos > 0 && pendingFacts.isEmpty() && !isDone()) {
+                LockSupport.parkNanos(this, nanos);
+            }
+        }
+        done.countDown();
+    }
+
+    private void updateRecipients(CrashNotifier guard) {
+        NodeSnapshot node = context.snapshot().get();
+        guard.setRecipients(
+                schedules.isDone()
+                        ? Successors.of(node, leaderships.leadershipStates())
+                        : Successors.withJobs(node, leaderships.leadershipStates()));
+    }
+
+    private boolean isDone() {
+        return closing && locks.isDone() && elections.isDone() && schedules.isDone();
+    }
+
+    /** Begins no further run of a job, and waits for those in progress and for the leaderships with a stop timeout. */
+    public void finishWork() {
+        long startNanos = now();
+        leaderships.finishAround(jobs::finish);
+        hasWaitedForWork = now() - startNanos > STOP_TIMEOUT.toNanos();
+    }
+
+    /** Releases all leaderships, so that other nodes take over immediately. Those that cannot be released in time end with their leases. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            closing = true;
+            if (!started) {
+                return;
+            }
+        }
+        leaderships.beginClose();
+        jobs.abort();
+        locks.beginClose();
+
+        LockSupport.unpark(thread);
+        long deadlineNanos = now() + CLOSE_TIMEOUT.toNanos();
+        try {
+            boolean isLate =
+                    hasWaitedForWork && !context.snapshot().get().status().quorum();
+            if (!done.await((isLate ? LATE_STOP_TIMEOUT : STOP_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
+                leaderships.reportUnfinished();
+                thread.interrupt();
+            }
+        } catch (InterruptedException e) {
+            thread.interrupt();
+            Thread.currentThread().interrupt();
+        }
+        Threads.join(thread, Duration.ofNanos(Math.max(RETRY_NANOS, deadlineNanos - now())));
+        leaderships.endClose();
+        locks.endClose();
+    }
+}
