@@ -860,6 +860,7 @@
               <parseSurefireConfig>false</parseSurefireConfig>
               <parseSurefireArgLine>false</parseSurefireArgLine>
               <excludedGroups>long</excludedGroups>
+              <avoidCallsTo>io.arewealive.core.base.thread.AsyncLogger</avoidCallsTo>
               <outputFormats>HTML,XML</outputFormats>
               <timeoutConstant>1500</timeoutConstant>
               <timeoutFactor>2</timeoutFactor>

@@ -3,7 +3,6 @@ package io.arewealive.core.simulation;
 import static io.arewealive.core.simulation.Simulation.MILLI;
 import static io.arewealive.core.simulation.Simulation.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
@@ -73,7 +72,7 @@ final class HolderSimulation extends World {
                 cluster.after(random.nextLong(20 * MILLI), () -> {
                     Outcome outcome = outcomes.computeIfAbsent(
                             id,
-                            first -> append((state, write) -> apply(command, state, write))
+                            first -> append((state, write) -> StoreCommands.apply(command, state, write))
                                     .outcome(id, false));
                     catchUp();
                     then.accept(outcome);
@@ -249,18 +248,6 @@ final class HolderSimulation extends World {
                 "everything is released",
                 () -> applications.stream().allMatch(each -> each.work.isDone())
                         && store.totals().leases() == 0);
-    }
-
-    private static CommandResult apply(Command command, KvState state, WriteContext context) {
-        if (command instanceof Command.Write write) {
-            return state.apply(write.write(), context);
-        } else if (command instanceof Command.WriteAndPublish both) {
-            return state.apply(both.write(), context);
-        } else if (command instanceof Command.ChangeLease change) {
-            return state.changeLease(change.key(), change.revision(), change.millis(), context);
-        }
-        assertInstanceOf(Command.Noop.class, command);
-        return new CommandResult(CommandResult.Code.DONE, 0, 0, "");
     }
 
     private CommandResult append(BiFunction<KvState, WriteContext, CommandResult> entry) {

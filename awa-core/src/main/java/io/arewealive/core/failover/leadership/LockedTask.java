@@ -68,6 +68,9 @@ final class LockedTask {
 
     private synchronized void answered(RenewedLease.Ticket ticket, Outcome outcome) {
         lease.answered(ticket, outcome);
+        if (lease.isGone()) {
+            interrupt();
+        }
     }
 
     synchronized void interrupt() {

@@ -1,6 +1,9 @@
 package io.arewealive.core.failover.leadership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
@@ -10,15 +13,22 @@ import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Freshness;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.runtime.StartupWait;
+import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.failover.ClusterLock;
+import io.arewealive.failover.LockAttempt;
 import io.arewealive.kv.KvLease;
+import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
 import io.arewealive.testkit.Statuses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +36,27 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real locks and the real store in virtual time, with writes whose outcome their caller does not learn. */
 class NodeLocksTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration TIME = Duration.ofSeconds(10);
+    private static final long MILLI = 1_000_000;
+    private static final long START = 100_000 * MILLI;
+
+    private static final Map<NodeState, NodeStatus> ROWS = Stream.of(NodeState.values())
+            .collect(Collectors.toMap(state -> state, state -> Statuses.node("db-2", state, "")));
 
     /** What happens to a write. */
     enum Fate {
@@ -51,25 +73,47 @@ class NodeLocksTest {
     private final Queue<Fate> fates = new ArrayDeque<>();
     private final Queue<Integer> delaySeconds = new ArrayDeque<>();
     private final List<Runnable> underway = new ArrayList<>();
-    private final NodeSnapshot node = new NodeSnapshot(
-            Statuses.cluster(List.of()),
-            null,
-            Map.of(),
-            true,
-            Optional.empty(),
-            0,
-            0,
-            new NodeSnapshot.Keys(store, 0, new Freshness()),
-            null,
-            Map.of(),
-            0);
-    private long nanos;
+    private final KeyHistory history = new KeyHistory();
+    private final Freshness freshness = new Freshness();
+    private final List<Duration> timeouts = new ArrayList<>();
+    private final Map<Long, Runnable> script = new HashMap<>();
+    private NodeState otherNode = NodeState.ONLINE;
+    private boolean hasQuorum = true;
+    private Runnable duringWrite = () -> {};
+    private long nanos = START;
+    private long tickNanos = Long.MAX_VALUE;
+
+    private final CallerWaits waits = new CallerWaits() {
+        @Override
+        Outcome outcomeOf(Consumer<Consumer<Outcome>> write) {
+            var reply = new AtomicReference<Outcome>();
+            write.accept(reply::set);
+            return Objects.requireNonNull(reply.get());
+        }
+
+        @Override
+        boolean completes(CompletableFuture<?> future, long limit) {
+            pass(limit, future::isDone);
+            return future.isDone();
+        }
+
+        @Override
+        void sleep(long time) {
+            pass(time, () -> false);
+        }
+    };
     private final NodeLocks locks = new NodeLocks(
             new ControllerContext(
-                    1, () -> node, null, this::submit, Optional.empty(), () -> nanos, () -> Instant.EPOCH),
-            new CallerWaits(),
+                    1,
+                    this::node,
+                    new ReplicatedRecords(() -> store, history),
+                    this::submit,
+                    Optional.empty(),
+                    () -> nanos,
+                    () -> Instant.EPOCH),
+            waits,
             StartupWait.none(),
-            () -> {});
+            () -> tickNanos = nanos);
 
     @Test
     void noLockRemainsWhateverHappensToItsWrites() {
@@ -135,16 +179,295 @@ class NodeLocksTest {
         assertEquals(List.of(), store.leases(10));
     }
 
+    @Test
+    void lockIsHeldForNineTenthsFromItsRequest() {
+        delaySeconds.add(1);
+        ClusterLock lock = attempt(TIME).orElseThrow();
+
+        assertEquals(9_000, heldUntil(lock));
+        assertFalse(lock.extend(HOUR));
+        assertFalse(lock.extend(Duration.ofSeconds(1)));
+        assertEquals(1, timeouts.size(), "nothing is written for a lock that has ended");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Fate.class)
+    void onlyAConfirmedExtensionCounts(Fate fate) {
+        ClusterLock lock = attempt(TIME).orElseThrow();
+        long token = lock.token();
+        fates.add(fate);
+        delaySeconds.add(2);
+
+        assertEquals(fate == Fate.CONFIRMED, lock.extend(TIME.multipliedBy(2)));
+
+        assertEquals(fate == Fate.CONFIRMED ? 18_000 : 9_000, heldUntil(lock));
+        assertEquals(token, lock.token());
+    }
+
+    @Test
+    void extensionNeverShortensTheLease() {
+        ClusterLock lock = attempt(TIME).orElseThrow();
+
+        assertTrue(lock.extend(Duration.ofSeconds(2)));
+
+        assertEquals(TIME, store.leases(1).get(0).timeToLive());
+    }
+
+    @Test
+    void extensionWaitsForTheOutcomeOfThePreviousOne() {
+        ClusterLock lock = attempt(TIME).orElseThrow();
+        fates.addAll(List.of(Fate.APPLIED_SILENTLY, Fate.LOST));
+        delaySeconds.addAll(List.of(0, 0, 2));
+
+        assertEquals(List.of(false, false, true), List.of(lock.extend(HOUR), lock.extend(HOUR), lock.extend(HOUR)));
+
+        assertEquals(Duration.ofSeconds(3), timeouts.get(4), "both writes share one timeout");
+        assertEquals(1, store.totals().leases());
+    }
+
+    @Test
+    void lockThatIsClosedDuringItsExtensionIsReleasedAfterIt() {
+        ClusterLock lock = attempt(TIME).orElseThrow();
+        duringWrite = lock::close;
+
+        assertFalse(lock.extend(HOUR));
+
+        assertEquals(List.of(), store.leases(1));
+    }
+
+    @Test
+    void revokedLockNeitherExtendsNorReleasesItsSuccessor() {
+        ClusterLock lock = attempt(TIME).orElseThrow();
+        write(new KvWrite.Revoke(lock.token()));
+        long next = attempt(TIME).orElseThrow().token();
+
+        assertFalse(lock.extend(HOUR) || lock.isHeld());
+        lock.close();
+
+        assertEquals(next, store.leases(1).get(0).lease());
+    }
+
+    @Test
+    void lockEndsWhenTheClusterMayHaveForgottenIt() {
+        ClusterLock lock = attempt(TIME).orElseThrow();
+
+        freshness.leasesLost(nanos);
+
+        assertFalse(lock.isHeld());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 0, 1000", "999, 0, 0", "9000, 1, 7900", "2000, 1, 1000"})
+    void delayedReleaseEndsOnTimeEvenIfItIsAppliedLate(long millis, int delay, long expected) {
+        ClusterLock lock = attempt(HOUR).orElseThrow();
+        delaySeconds.addAll(List.of(delay, delay));
+
+        lock.closeAfter(Duration.ofMillis(millis));
+        assertFalse(lock.isHeld());
+        settleAfter(0);
+
+        assertEquals(
+                expected,
+                store.leases(1).stream()
+                        .mapToLong(lease -> lease.timeToLive().toMillis())
+                        .sum());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true, 100", "99, false, 5000"})
+    void callerWaitsForAReleaseOfItsOwnNode(int lostReleases, boolean isAcquired, long millis) {
+        ClusterLock lock = attempt(HOUR).orElseThrow();
+        fates.addAll(List.of(Fate.LOST, Fate.CONFIRMED));
+        fates.addAll(Collections.nCopies(lostReleases - 1, Fate.LOST));
+        lock.close();
+
+        assertEquals(isAcquired, attempt(HOUR).isPresent());
+
+        assertEquals(millis, millis());
+        assertEquals(
+                isAcquired ? 4_900 : 5_000, timeouts.get(timeouts.size() - 1).toMillis());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unknown, 11000", "revoked, 4000", "forgotten, 4000", "closed, 3000"})
+    void taskIsInterruptedBeforeItsLockEnds(String event, long millis) {
+        script.put(3_000L, () -> {
+            switch (event) {
+                case "unknown" -> fates.addAll(Collections.nCopies(15, Fate.LOST));
+                case "revoked" -> write(new KvWrite.Revoke(1));
+                case "forgotten" -> freshness.leasesLost(nanos);
+                default -> locks.beginClose();
+            }
+        });
+
+        assertThrows(InterruptedException.class, () -> runFor(30));
+
+        assertEquals(millis, millis());
+        assertFalse(Thread.interrupted());
+        settleAfter(0);
+        assertEquals(List.of(), store.leases(1));
+    }
+
+    @Test
+    void taskKeepsItsLockUntilItEnds() throws Exception {
+        script.put(29_000L, () -> {
+            assertEquals(14, store.term(1).orElseThrow().renewals());
+            assertFalse(locks.isDone());
+            assertInstanceOf(
+                    LockAttempt.LockedElsewhere.class,
+                    locks.request("report", TIME).attempt());
+        });
+
+        assertInstanceOf(LockAttempt.Acquired.class, runFor(30));
+
+        assertEquals(List.of(30_000L, nanos), List.of(millis(), tickNanos));
+        assertTrue(locks.isDone() && store.leases(1).isEmpty());
+    }
+
+    @Test
+    void closingNodeWaitsForReleasesOnlyWithAQuorum() {
+        ClusterLock lock = attempt(HOUR).orElseThrow();
+        fates.add(Fate.LOST);
+        lock.close();
+        locks.beginClose();
+        assertFalse(locks.isDone());
+
+        hasQuorum = false;
+        pass(1_000 * MILLI, () -> false);
+
+        assertTrue(locks.isDone());
+        assertEquals(2, timeouts.size());
+    }
+
+    @Test
+    void waitingCallerKeepsItsPlaceAheadOfLaterOnes() throws InterruptedException {
+        ClusterLock lock = attempt(HOUR).orElseThrow();
+        script.put(1_000L, this::queueElsewhere);
+        script.put(7_000L, () -> {
+            assertEquals(3, store.term(2).orElseThrow().renewals());
+            assertEquals(6, timeouts.size(), "no attempt while the lock is held");
+            lock.close();
+        });
+
+        assertTrue(await().acquired().isPresent());
+
+        assertEquals(7_000, millis());
+        assertEquals(Optional.empty(), store.term(2));
+    }
+
+    @Test
+    void callerWhosePlaceHasExpiredGoesToTheEnd() throws InterruptedException {
+        ClusterLock lock = attempt(HOUR).orElseThrow();
+        script.put(1_000L, this::queueElsewhere);
+        script.put(1_500L, () -> write(new KvWrite.Revoke(2)));
+        script.put(3_000L, lock::close);
+
+        assertInstanceOf(LockAttempt.LockedElsewhere.class, await());
+
+        assertEquals(List.of(10_000L, 4L), List.of(millis(), store.totals().lastLease()));
+    }
+
+    @Test
+    void placeOfAnOfflineNodeDoesNotCount() throws InterruptedException {
+        queueElsewhere();
+        fates.add(Fate.APPLIED_SILENTLY);
+        script.put(1_000L, () -> otherNode = NodeState.OFFLINE);
+
+        assertTrue(await().acquired().isPresent());
+
+        assertEquals(1_000, millis());
+        assertEquals(Optional.empty(), store.term(2), "a place with an unknown outcome is given up, too");
+    }
+
+    @Test
+    void waitWithoutAQuorumWritesNoPlaceAndEndsWithTheReason() throws InterruptedException {
+        queueElsewhere();
+        hasQuorum = false;
+        fates.addAll(List.of(Fate.REJECTED, Fate.REJECTED));
+
+        assertInstanceOf(LockAttempt.Unavailable.class, await());
+
+        assertEquals(10_000, millis());
+    }
+
+    @Test
+    void waitEndsWhenTheNodeIsClosed() {
+        queueElsewhere();
+
+        assertThrows(
+                IllegalStateException.class,
+                () -> locks.request("report", TIME).await(TIME, () -> {
+                    throw new IllegalStateException("closed");
+                }));
+    }
+
+    private LockAttempt await() throws InterruptedException {
+        return locks.request("report", TIME).await(TIME, () -> {});
+    }
+
+    private LockAttempt runFor(int seconds) throws Exception {
+        return locks.request("report", TIME)
+                .run(
+                        token -> pass(seconds * 1_000 * MILLI, Thread.currentThread()::isInterrupted),
+                        locks::keepRenewing);
+    }
+
+    private void queueElsewhere() {
+        KvValue waiter = LockQueue.WAITERS.write(node().status().nodes().get(0).id());
+        write(new KvWrite.All(List.of(
+                new KvWrite.Grant(HOUR),
+                new KvWrite.Set(LockQueue.WAITERS.key("report/other"), waiter, KvWrite.NEW_LEASE))));
+    }
+
+    private void write(KvWrite write) {
+        apply(CommandId.madeAt(0), new Command.Write(write)).orElseThrow();
+    }
+
+    private long heldUntil(ClusterLock lock) {
+        pass(60_000 * MILLI, () -> !lock.isHeld());
+        return millis();
+    }
+
+    private long millis() {
+        return (nanos - START) / MILLI;
+    }
+
+    /** Lets time pass, and calls the locks only when they have asked for that. */
+    private void pass(long limit, BooleanSupplier isOver) {
+        for (long end = nanos + limit; nanos < end && !isOver.getAsBoolean(); ) {
+            if (nanos >= tickNanos) {
+                tickNanos = locks.tick();
+            }
+            nanos += 20 * MILLI;
+            script.getOrDefault(millis(), () -> {}).run();
+            if (nanos >= tickNanos) {
+                tickNanos = locks.tick();
+            }
+        }
+    }
+
+    private NodeSnapshot node() {
+        return new NodeSnapshot(
+                Statuses.cluster(List.of(ROWS.get(otherNode)), hasQuorum, hasQuorum),
+                null,
+                Map.of(),
+                true,
+                Optional.empty(),
+                0,
+                0,
+                new NodeSnapshot.Keys(store, 0, freshness),
+                null,
+                Map.of(),
+                0);
+    }
+
     private Optional<ClusterLock> attempt(Duration atMost) {
         return locks.request("report", atMost).attempt().acquired();
     }
 
     private void settleAfter(int seconds) {
         nanos += Duration.ofSeconds(seconds).toNanos();
-        for (int i = 0; i < 20 && !locks.isDone(); i++) {
-            nanos += Duration.ofMillis(100).toNanos();
-            locks.tick();
-        }
+        pass(2_000 * MILLI, locks::isDone);
         assertTrue(locks.isDone());
         underway.forEach(Runnable::run);
         underway.clear();
@@ -152,6 +475,10 @@ class NodeLocksTest {
 
     private void submit(Optional<CommandId> earlier, Command command, Duration timeout, Consumer<Outcome> then) {
         CommandId id = earlier.orElse(CommandId.madeAt(0));
+        timeouts.add(timeout);
+        Runnable action = duringWrite;
+        duringWrite = () -> {};
+        action.run();
         nanos += Duration.ofSeconds(Objects.requireNonNullElse(delaySeconds.poll(), 0))
                 .toNanos();
         Outcome reply = new Outcome.Unknown(id, "no answer");
@@ -173,7 +500,7 @@ class NodeLocksTest {
         return outcomes.computeIfAbsent(
                 id,
                 unused -> command instanceof Command.Write write
-                        ? store.apply(write.write(), new WriteContext("", 0, 1 << 20, change -> {}, lease -> {}))
+                        ? store.apply(write.write(), new WriteContext("", 0, 1 << 20, history::add, lease -> {}))
                                 .outcome(id, false)
                         : new Outcome.Done(id, 1, false, 1));
     }
