@@ -864,7 +864,7 @@
               <outputFormats>HTML,XML</outputFormats>
               <timeoutConstant>1500</timeoutConstant>
               <timeoutFactor>2</timeoutFactor>
-              <jvmArgs>-ea,-Dtest.holders.seeds=25,-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
+              <jvmArgs>-ea,-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
               <!-- awa-api is in the same build, and has none of the classes. -->
               <failWhenNoMutations>false</failWhenNoMutations>
             </configuration>

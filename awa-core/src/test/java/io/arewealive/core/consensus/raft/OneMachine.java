@@ -4,6 +4,7 @@ import io.arewealive.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 
 /** A single Raft state machine that the test steps explicitly. The test also decides when writes to its disk are complete. */
 final class OneMachine {
@@ -19,7 +20,11 @@ final class OneMachine {
     }
 
     OneMachine(int self, RecoveredState recovered, RaftTiming timing) {
-        machine = new RaftMachine(SimCluster.idOf(self), timing, recovered, new Random(1), 0);
+        this(self, recovered, timing, entry -> false);
+    }
+
+    OneMachine(int self, RecoveredState recovered, RaftTiming timing, Predicate<Entry> isRoutine) {
+        machine = new RaftMachine(SimCluster.idOf(self), timing, recovered, isRoutine, new Random(1), 0);
     }
 
     /** The content of the disk of one of these voters, with an empty log of term 1. */

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 
 /** The rules of several nodes and the real store in virtual time. The test ends runs and expires leases. */
 final class JobCluster {
+    private static final Duration MAX_SLEEP = Duration.ofSeconds(1);
     static final String JOB = "report";
     static final WriteContext WRITER = new WriteContext("", 0, 1 << 20, change -> {}, lease -> {});
 
@@ -54,6 +55,8 @@ final class JobCluster {
         boolean isEarlierVersion;
 
         private long start;
+        private long seenRevision;
+        private long wakeNanos;
 
         Instance(int number, String name) {
             this.id = new NodeId(new UUID(1, number));
@@ -95,8 +98,16 @@ final class JobCluster {
             return new JobSnapshot.Member(name, state, isEarlierVersion);
         }
 
+        /** Like the real thread, it sleeps until something changes or the rules have asked for it. */
+        private boolean isAwake() {
+            return nanos() >= wakeNanos || seenRevision != store.totals().revision();
+        }
+
         void decide() {
-            for (JobDecision decision : rules.decide(snapshot(), nanos(), now())) {
+            seenRevision = store.totals().revision();
+            List<JobDecision> decisions = rules.decide(snapshot(), nanos(), now());
+            wakeNanos = decisions.isEmpty() ? Math.min(rules.deadlineNanos(), nanos() + MAX_SLEEP.toNanos()) : 0;
+            for (JobDecision decision : decisions) {
                 if (decision instanceof JobDecision.Begin begin) {
                     begun.add(begin);
                 } else if (decision instanceof JobDecision.Interrupt interrupt) {
@@ -119,9 +130,11 @@ final class JobCluster {
     }
 
     void run(long durationMillis) {
+        a.wakeNanos = 0;
+        b.wakeNanos = 0;
         for (long end = millis + durationMillis; millis < end; millis += 10) {
             Stream.of(a, b)
-                    .filter(node -> node.state == NodeState.ONLINE && !node.isEarlierVersion)
+                    .filter(node -> node.state == NodeState.ONLINE && !node.isEarlierVersion && node.isAwake())
                     .forEach(Instance::decide);
         }
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.Command;
@@ -37,6 +38,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -46,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real locks and the real store in virtual time, with writes whose outcome their caller does not learn. */
 class NodeLocksTest {
@@ -306,6 +310,28 @@ class NodeLocksTest {
         assertFalse(Thread.interrupted());
         settleAfter(0);
         assertEquals(List.of(), store.leases(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lossOfTheLockDoesNotSwallowTheInterruptionOfALeaderTask(boolean isLeadershipLost) throws Exception {
+        var task = new FutureTask<>(() -> {
+            Thread caller = Thread.currentThread();
+            CompletableFuture.runAsync(caller::interrupt).join(); // an earlier one, which the task has handled
+            Threads.clearInterrupt();
+            script.put(1_000L, () -> {
+                CompletableFuture.runAsync(locks::beginClose).join();
+                if (isLeadershipLost) {
+                    CompletableFuture.runAsync(caller::interrupt).join();
+                }
+            });
+            assertThrows(InterruptedException.class, () -> runFor(30));
+            return Thread.interrupted();
+        });
+
+        new Threads("test", () -> nanos).factory("task").newThread(task).start();
+
+        assertEquals(isLeadershipLost, task.get(1, TimeUnit.MINUTES));
     }
 
     @Test
