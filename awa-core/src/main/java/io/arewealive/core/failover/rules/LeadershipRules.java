@@ -383,7 +383,6 @@ public final class LeadershipRules {
                 || isLeaseLost.test(leadership.claimedNanos())) {
             leadership.end(holder.start() < incarnation ? "its process has ended" : RESIGNED, 0, nowNanos);
         }
-        wakeAt(nowNanos);
     }
 
     private void claim(

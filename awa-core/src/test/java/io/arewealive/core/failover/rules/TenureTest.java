@@ -41,6 +41,7 @@ class TenureTest {
     private static final long START = 100_000 * SECOND;
     private static final Duration LEASE = Duration.ofSeconds(40);
     private static final String TASK = "task";
+    private static final Outcome UNKNOWN = new Outcome.Unknown(CommandId.madeAt(0), "no answer");
 
     private final KvState store = new KvState();
     private final LeadershipRules rules = new LeadershipRules(2, "own proof", new LeaseTiming(LEASE));
@@ -48,6 +49,7 @@ class TenureTest {
     private final Set<Class<?>> lost = new HashSet<>();
     private final Set<Class<?>> unanswered = new HashSet<>();
     private boolean isComplete = true;
+    private boolean isAnswering = true;
     private long nanos = START;
 
     TenureTest() {
@@ -211,6 +213,7 @@ class TenureTest {
         rules.enter(TASK, 0, false);
 
         assertEquals("2 Stop", until(3));
+        assertTrue(first(Decision.Stop.class).isResignation());
         assertFalse(state().candidates().get(0).hasWork());
     }
 
@@ -240,15 +243,20 @@ class TenureTest {
 
     @Test
     void leaseThatIsFoundMayBeThatOfAnEarlierAndShorterClaim() {
-        var granted = new GrantedTiming(new LeaseTiming(LEASE));
-        var longer = new LeaseTiming(LEASE.multipliedBy(2));
-        granted.claimed(granted.timing(), 0);
-        granted.claimed(longer, 0);
+        isAnswering = false;
+        until(1);
+        Decision.Claim late = first(Decision.Claim.class);
+        rules.setTiming(new LeaseTiming(LEASE.multipliedBy(2)));
+        rules.written(late.number(), UNKNOWN, nanos);
+        assertEquals("1 Claim", until(2));
 
-        granted.found();
-        granted.follow(longer, 0);
+        apply(LeadershipCommands.command(late));
+        rules.written(first(Decision.Claim.class).number(), UNKNOWN, nanos);
+        rules.leasesLost(requested -> requested < START);
+        isAnswering = true;
+        lost.add(Decision.ChangeLease.class);
 
-        assertEquals(LEASE, granted.timing().lease());
+        assertEquals("2 ChangeLease, 2 Renew, 2 Lead until 38", until(3));
     }
 
     @Test
@@ -331,10 +339,9 @@ class TenureTest {
             text.add((nanos - START) / SECOND + " " + type.getSimpleName()
                     + (decision instanceof Decision.Lead lead ? " until " + (lead.untilNanos() - START) / SECOND : ""));
         }
-        if (decision instanceof Decision.Write write) {
-            var unknown = new Outcome.Unknown(CommandId.madeAt(0), "no answer");
-            Outcome outcome = lost.contains(type) ? unknown : apply(LeadershipCommands.command(write));
-            rules.written(write.number(), unanswered.contains(type) ? unknown : outcome, nanos);
+        if (decision instanceof Decision.Write write && (isAnswering || write instanceof Decision.Enter)) {
+            Outcome outcome = lost.contains(type) ? UNKNOWN : apply(LeadershipCommands.command(write));
+            rules.written(write.number(), unanswered.contains(type) ? UNKNOWN : outcome, nanos);
         }
     }
 
