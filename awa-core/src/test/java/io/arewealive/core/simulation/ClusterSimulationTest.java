@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +22,46 @@ import org.junit.jupiter.api.Test;
 @Tag("C8")
 @Tag("C18")
 class ClusterSimulationTest {
+    /** How many of 1,000 seeds must reach each state; about a third of the usual number. */
+    private static final Map<String, Integer> MINIMA = Map.ofEntries(
+            Map.entry("all instances replaced", 100),
+            Map.entry("database enters or leaves the quorum", 20),
+            Map.entry("database restored", 80),
+            Map.entry("database stands in for a voter", 70),
+            Map.entry("database with a backlog", 100),
+            Map.entry("history divided by a restore", 3),
+            Map.entry("instance with a copy of the database", 17),
+            Map.entry("instances that reach only the database", 17),
+            Map.entry("keep-alive", 80),
+            Map.entry("leader task interrupted", 150),
+            Map.entry("leader that is no voter", 100),
+            Map.entry("lock acquired from the queue", 50),
+            Map.entry("lock extended", 34),
+            Map.entry("log set aside", 50),
+            Map.entry("loss of a node and then of the database", 3),
+            Map.entry("monitoring by neighbours", 200),
+            Map.entry("new epoch with the database", 17),
+            Map.entry("observations relayed", 150),
+            Map.entry("one of a pair decides alone", 80),
+            Map.entry("package with a database", 20),
+            Map.entry("pair changes its voters with one node", 17),
+            Map.entry("recovered by force", 17),
+            Map.entry("renewal with an unknown outcome", 150),
+            Map.entry("report routed along the tiers", 40),
+            Map.entry("request repeated after an unknown outcome", 150),
+            Map.entry("restore under a working cluster", 17),
+            Map.entry("restore without any instance", 5),
+            Map.entry("restored database filled again", 34),
+            Map.entry("run interrupted", 10),
+            Map.entry("run repeated", 34),
+            Map.entry("snapshot installed", 700),
+            Map.entry("stopped, with the cause in the status", 50),
+            Map.entry("task under a lock interrupted", 17),
+            Map.entry("upstream node lost", 50),
+            Map.entry("view suspended", 50),
+            Map.entry("voter lost while the status showed redundancy", 400),
+            Map.entry("voters continue without the database", 34));
+
     private final Long replayed = Long.getLong("test.cluster.seed");
 
     @Test
@@ -31,12 +70,16 @@ class ClusterSimulationTest {
         Trace.Detail detail = Trace.Detail.valueOf(trace.toUpperCase(Locale.ROOT));
         long first = replayed == null ? Long.getLong("test.cluster.first", 1) : replayed;
         int seeds = replayed == null ? Integer.getInteger("test.cluster.seeds", Effort.of(60, 1_000)) : 1;
-        Map<String, Integer> reached = new TreeMap<>();
+        var states = new RareStates(MINIMA);
         List<String> violations = new ArrayList<>();
         long nanos = 0;
         long longest = 0;
-        long digest = 0;
-        for (long seed = first; seed < first + seeds && violations.size() < 20; seed++) {
+
+        // Each change of behavior changes what the seeds do, so further ones may make up for a state that was missed by
+        // chance.
+        for (long seed = first;
+                seed < first + (states.missing(seeds).isEmpty() ? seeds : 3L * seeds) && violations.size() < 20;
+                seed++) {
             var simulation = new Simulation(seed, detail);
             try {
                 simulation.run();
@@ -44,16 +87,13 @@ class ClusterSimulationTest {
                 e.printStackTrace(System.out);
                 violations.add(e.getMessage().lines().findFirst().orElseThrow());
             }
-            simulation.trace.rareStates.forEach(state -> reached.merge(state, 1, Integer::sum));
+            states.add(simulation.trace);
             nanos += simulation.cluster.nanos();
             longest = Math.max(longest, simulation.progress.longestNanos);
-            digest = 31 * digest + simulation.trace.digest;
         }
+        System.out.printf("%.1f simulated hours, longest recovery %.1f s, %s%n", nanos / 3.6e12, longest / 1e9, states);
         assertEquals("", String.join("\n", violations));
-        System.out.printf(
-                "%d seeds, %.1f simulated hours, longest recovery %.1f s, digest %x%n",
-                seeds, nanos / 3.6e12, longest / 1e9, digest);
-        reached.forEach((state, count) -> System.out.printf("%7d %s%n", count, state));
+        assertEquals(List.of(), states.missing(seeds), "states that the simulation no longer reaches");
     }
 
     @Test

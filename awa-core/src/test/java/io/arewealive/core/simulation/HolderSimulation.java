@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
  */
 final class HolderSimulation extends World {
     private final long seed;
-    private final List<Plan.Work> kinds;
+    private final Plan.Work tested;
     private final KvState store = new KvState();
     private final List<BiFunction<KvState, WriteContext, CommandResult>> log = new ArrayList<>();
     private final Map<CommandId, Outcome> outcomes = new HashMap<>();
@@ -138,10 +138,10 @@ final class HolderSimulation extends World {
         }
     }
 
-    HolderSimulation(long seed, Trace.Detail detail, List<Plan.Work> kinds) {
+    HolderSimulation(long seed, Trace.Detail detail, Plan.Work tested) {
         super(seed, detail);
         this.seed = seed;
-        this.kinds = kinds;
+        this.tested = tested;
     }
 
     HolderSimulation run() {
@@ -244,7 +244,7 @@ final class HolderSimulation extends World {
     private void checkClose() {
         applications.forEach(each -> each.work.close());
         cluster.runUntil(
-                Duration.ofSeconds(kinds.contains(Plan.Work.LOCKS) ? 8 : 2),
+                Duration.ofSeconds(tested == Plan.Work.LOCKS ? 8 : 2),
                 "everything is released",
                 () -> applications.stream().allMatch(each -> each.work.isDone())
                         && store.totals().leases() == 0);
@@ -288,7 +288,7 @@ final class HolderSimulation extends World {
 
     @Override
     boolean has(Plan.Work kind, SimHost host) {
-        return kinds.contains(kind);
+        return kind == tested;
     }
 
     @Override

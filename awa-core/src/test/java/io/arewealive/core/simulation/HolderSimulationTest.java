@@ -40,14 +40,15 @@ class HolderSimulationTest {
 
     private void run(Plan.Work kind, Map<String, Integer> minima) {
         if (replayed != null) {
-            new HolderSimulation(replayed, Trace.Detail.EVENTS, List.of(kind)).run();
+            new HolderSimulation(replayed, Trace.Detail.EVENTS, kind).run();
             return;
         }
         var states = new RareStates(minima);
-        for (int seed = Integer.getInteger("test.holders.seeds", Effort.of(100, 3_000)); seed > 0; seed--) {
-            states.add(new HolderSimulation(seed, Trace.Detail.NONE, List.of(kind)).run().trace);
+        int seeds = Integer.getInteger("test.holders.seeds", Effort.of(100, 3_000));
+        for (int seed = seeds; seed > 0; seed--) {
+            states.add(new HolderSimulation(seed, Trace.Detail.NONE, kind).run().trace);
         }
         System.out.println(kind + ": " + states);
-        assertEquals(List.of(), states.missing(), "the simulation has become too tame");
+        assertEquals(List.of(), states.missing(seeds), "states that the simulation no longer reaches");
     }
 }

@@ -23,10 +23,10 @@ final class RareStates {
         trace.rareStates.forEach(state -> counts.merge(state, 1, Integer::sum));
     }
 
-    /** Returns the states that too few seeds have reached. */
-    List<String> missing() {
+    /** Returns the states that were reached too rarely for a run of this many seeds. */
+    List<String> missing(int planned) {
         return minima.keySet().stream()
-                .filter(state -> counts.getOrDefault(state, 0) < minima.get(state) * seeds / 1_000)
+                .filter(state -> counts.getOrDefault(state, 0) < minima.get(state) * planned / 1_000)
                 .toList();
     }
 
