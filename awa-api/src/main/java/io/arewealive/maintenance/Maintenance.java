@@ -67,6 +67,18 @@ public interface Maintenance extends Repeatable {
     }
 
     /**
+     * Starts maintenance of a package like {@link #beginFor}, and lets it keep running with its addresses when its server stops cleanly. The
+     * restarted server adopts it. Until then, another node starts it only after a fence or a forced move. Refused for a package with a watchdog or
+     * with relations to other packages, and while a server of an earlier version runs.
+     *
+     * @param packageName the name of the package, without a prefix
+     */
+    default Outcome beginKeepRunning(
+            CommandId commandId, String packageName, Duration time, String reason, Duration timeout) {
+        throw new UnsupportedOperationException("this cluster cannot keep " + packageName + " running");
+    }
+
+    /**
      * Ends the maintenance of a package, a service or an instance. It is no error if it has already ended.
      *
      * @param resource as in {@link #beginFor}

@@ -52,6 +52,21 @@ record RemoteMaintenance(Link link, String author) implements Maintenance {
     }
 
     @Override
+    public Outcome beginKeepRunning(
+            CommandId commandId, String packageName, Duration time, String reason, Duration timeout) {
+        return RemoteCommand.run(
+                link,
+                author,
+                TYPE,
+                "maintenanceKeepRunning",
+                commandId,
+                timeout,
+                packageName,
+                Maintenance.requireTime(time).toSeconds(),
+                Maintenance.requireReason(reason));
+    }
+
+    @Override
     public Outcome endFor(CommandId commandId, String resource, Duration timeout) {
         return RemoteCommand.run(link, author, TYPE, "maintenanceOff", commandId, timeout, resource);
     }

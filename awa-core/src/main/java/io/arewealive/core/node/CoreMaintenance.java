@@ -50,6 +50,18 @@ record CoreMaintenance(CommandSubmitter commands, RecordChanges changes) impleme
     }
 
     @Override
+    public Outcome beginKeepRunning(
+            CommandId commandId, String packageName, Duration time, String reason, Duration timeout) {
+        Maintenance.requireTime(time);
+        Maintenance.requireReason(reason);
+        return changes.apply(
+                commandId,
+                timeout,
+                (records, status, now) -> new PackageOperations(records, status, now)
+                        .keepRunning(packageName, new ResourceMaintenance(now.plus(time), reason)));
+    }
+
+    @Override
     public Outcome endFor(CommandId commandId, String resource, Duration timeout) {
         return changes.apply(
                 commandId,

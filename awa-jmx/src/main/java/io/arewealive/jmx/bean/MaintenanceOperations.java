@@ -22,25 +22,25 @@ public final class MaintenanceOperations {
 
     private static final Pattern RESOURCE = Pattern.compile("(package|service|instance)\\..+");
     private static final String NODE = "node";
+    private static final String PACKAGE = "package";
     private static final String SECONDS = "seconds";
     private static final String REASON = "reason";
 
     private MaintenanceOperations() {}
 
     static List<Operation> of(Cluster cluster) {
+        Parameter seconds = Parameter.number(
+                SECONDS,
+                "seconds",
+                "Duration, 1 to " + Maintenance.MAX_TIME.toSeconds() + "; 0 for " + Maintenance.DEFAULT_TIME.toSeconds()
+                        + ".");
+        Parameter reason = Parameter.text(REASON, "Reason, shown in the status; may be empty.");
         List<Operation> operations = new ArrayList<>(WriteOperations.operations(
                 cluster,
                 "maintenanceOn",
                 "Starts maintenance of a node: its loss causes no alert, and its problems are shown as information."
                         + " Maintenance ends automatically.",
-                List.of(
-                        node(),
-                        Parameter.number(
-                                SECONDS,
-                                "seconds",
-                                "Duration, 1 to " + Maintenance.MAX_TIME.toSeconds() + "; 0 for "
-                                        + Maintenance.DEFAULT_TIME.toSeconds() + "."),
-                        Parameter.text(REASON, "Reason, shown in the status; may be empty.")),
+                List.of(node(), seconds, reason),
                 List.of(),
                 MaintenanceOperations::begin));
         operations.addAll(WriteOperations.operations(
@@ -50,7 +50,24 @@ public final class MaintenanceOperations {
                 List.of(node()),
                 List.of(),
                 MaintenanceOperations::end));
+        operations.addAll(WriteOperations.operations(
+                cluster,
+                "maintenanceKeepRunning",
+                "Starts maintenance of a package, in which it keeps running while its server restarts.",
+                List.of(Parameter.text(PACKAGE, "Name of the package."), seconds, reason),
+                List.of(),
+                MaintenanceOperations::keepRunning));
         return operations;
+    }
+
+    private static Outcome keepRunning(Cluster cluster, Arguments arguments) {
+        Maintenance maintenance = cluster.maintenance();
+        return maintenance.beginKeepRunning(
+                CommandIds.readOptional(arguments, maintenance),
+                arguments.text(PACKAGE),
+                time(arguments.number(SECONDS)),
+                arguments.exactText(REASON),
+                Timeouts.LOG.read(arguments));
     }
 
     private static Outcome begin(Cluster cluster, Arguments arguments) {

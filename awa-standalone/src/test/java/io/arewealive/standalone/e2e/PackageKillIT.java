@@ -124,6 +124,35 @@ class PackageKillIT {
         assertTrue(box(node).log().contains("hands over web first"), box(node)::log);
     }
 
+    /** The stop command forgets the process, so only its mark lets the third server process end it. */
+    @Test
+    @Tag("R16")
+    @Tag("long")
+    void keepsPackageRunningWhileItsServerRestarts() throws Exception {
+        Path file = Files.writeString(home.resolve("packages/kept.properties"), """
+                start = tail -f /dev/null >/dev/null 2>&1 & echo $! >HOME/kept.$AWA_NODE
+                stop = rm -f HOME/kept.$AWA_NODE
+                status = test -e HOME/kept.$AWA_NODE
+                """.replace("HOME", home.toString()));
+        assertEquals(0, servers.box(1).awa("package", "init", file.toString()).code());
+        Box holder = box(awaitRunning(servers.box(1), "kept", ""));
+        Path program = Path.of(
+                "/proc", Files.readString(home.resolve("kept." + holder.name())).strip(), "exe");
+        assertEquals(
+                0, holder.awa("maintenance", "on", "kept", "--keep-running").code());
+
+        for (int round = 0; round < 2; round++) {
+            assertEquals(0, holder.stop());
+            servers.restore();
+            await().atMost(Box.LONGEST)
+                    .until(() -> !holder.awa("package", "explain", "kept").out().contains("has not adopted"));
+            assertTrue(Files.exists(program), holder::log);
+        }
+
+        assertEquals(0, holder.awa("package", "delete", "kept").code());
+        assertFalse(Files.exists(program));
+    }
+
     /** Models a mounted disk that is still in use: there is no process to kill. */
     @Test
     @Tag("R16")

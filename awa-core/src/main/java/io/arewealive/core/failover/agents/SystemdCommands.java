@@ -75,7 +75,7 @@ final class SystemdCommands {
      */
     private static final String RESTARTS = """
             query;
-            read -r seen until <"$AWA_RESOURCE_FILE" || seen=$restarts until=0;
+            read -r seen until <"$AWA_RESOURCE_FILE" || { seen=$restarts until=0; echo "$seen 0" >"$AWA_RESOURCE_FILE"; };
             read -r up _ </proc/uptime;
             while :; do
               if [ $((restarts - seen)) -gt $((${up%.*} < until ? 0 : 1)) ]; then

@@ -8,6 +8,7 @@ import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.leadership.Successors;
 import io.arewealive.core.failover.packages.host.FenceDevices;
 import io.arewealive.core.failover.packages.host.FormerSupervisors;
+import io.arewealive.core.failover.packages.host.KeptRun;
 import io.arewealive.core.failover.packages.host.PackageControls;
 import io.arewealive.core.failover.packages.host.StopSupervisor;
 import io.arewealive.core.failover.packages.host.Watchdog;
@@ -50,6 +51,7 @@ public final class PackageController implements AutoCloseable {
     private final Threads threads;
     private final PackageContext context;
     private final Thread thread;
+    private final Path keptRuns;
     private final StopSupervisorClient supervisor;
 
     /** Frozen packages continue when others are stopped, so a separate shell stops them. */
@@ -86,6 +88,7 @@ public final class PackageController implements AutoCloseable {
             LongPredicate isOwnIncarnation) {
         this.threads = threads;
         this.controls = new PackageControls(threads, settings, exec);
+        this.keptRuns = marks.resolve("kept");
         Path frozenMarks = marks.resolve("frozen");
         Supplier<List<GuardEndpoint>> successors =
                 () -> Successors.of(node.snapshot().get(), controller.leadershipStates());
@@ -172,7 +175,9 @@ public final class PackageController implements AutoCloseable {
     private void refresh(Map<String, PackageDefinition> now) {
         if (!now.equals(definitions)) {
             relations = new PackageRelations(now);
-            now.keySet().forEach(name -> executors.computeIfAbsent(name, unused -> new PackageExecutor(name, context)));
+            now.keySet()
+                    .forEach(name -> executors.computeIfAbsent(
+                            name, unused -> new PackageExecutor(name, context, new KeptRun(keptRuns.resolve(name)))));
             definitions = now;
         } else if (threads.nowNanos() - refreshedNanos < INTERVAL.toNanos()) {
             return;

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.failover.agents.FenceAgent;
 import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.packages.host.KeptRun;
 import io.arewealive.core.failover.packages.host.LinkMonitor;
 import io.arewealive.core.failover.packages.host.PackageControl;
 import io.arewealive.core.failover.packages.host.PackageControls;
@@ -33,6 +34,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     private final String name;
     private final PackageContext context;
     private final PackageMachine machine;
+    private final KeptRun kept;
     private final SerialCalls calls;
     private final SerialCalls fences;
     private final LinkMonitor links = new LinkMonitor();
@@ -50,7 +52,8 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     private HostFacts facts = HostFacts.UNKNOWN;
     private String failureSecret = CrashNotifier.newSecret();
 
-    PackageExecutor(String name, PackageContext context) {
+    PackageExecutor(String name, PackageContext context, KeptRun kept) {
+        this.kept = kept;
         this.name = name;
         this.context = context;
         this.machine = new PackageMachine(name);
@@ -94,7 +97,8 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
                 : run().map(PackageRun::definition).orElse(definition).addresses();
         return new HostFacts(
                 resources().stream().map(Resource::agent).collect(Collectors.joining(", ")),
-                links.read(addresses, context.node().nanos().getAsLong()));
+                links.read(addresses, context.node().nanos().getAsLong()),
+                true);
     }
 
     private List<Resource> resources() {
@@ -150,13 +154,15 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         } else if (call instanceof PackageDecision.Fence fence) {
             return () -> outside.fence(fence);
         } else if (call instanceof PackageDecision.Start start) {
-            run = Optional.of(
-                    new PackageRun(context, candidacy.orElseThrow(), control.orElseThrow(), start, failureSecret));
+            run = Optional.of(new PackageRun(
+                    context, candidacy.orElseThrow(), control.orElseThrow(), start, failureSecret, kept));
             failureSecret = CrashNotifier.newSecret();
             return run.get()::start;
         } else if (call instanceof PackageDecision.Stop) {
             run.orElseThrow().beginStop();
             return run.get()::stop;
+        } else if (call instanceof PackageDecision.Detach) {
+            return run.orElseThrow()::detach;
         }
         return run.orElseThrow()::check;
     }

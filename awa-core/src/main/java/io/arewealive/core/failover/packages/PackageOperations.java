@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
@@ -207,6 +208,12 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
             throw new RejectedException("package \"" + name + "\" conflicts with other packages: " + why
                     + "; change the setting before, together or apart of one of them");
         });
+        for (String each : all.keySet()) {
+            var view = new PackageView(each, records, status, now);
+            if (view.keepsRunning() || view.kept().isPresent()) {
+                requireKeepable(view, all);
+            }
+        }
         return new Change(PackageRecords.DEFINITIONS.writeAt(
                 records.revision(PackageRecords.DEFINITIONS, name), name, definition));
     }
@@ -215,5 +222,43 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
     public Change maintenance(String name, Optional<ResourceMaintenance> window) {
         requirePackage(name);
         return write(name, PackageRecords.desiredState(name, records).resting(window));
+    }
+
+    /** Returns the records to write to start a maintenance in which a package outlasts a restart of its server. */
+    public Change keepRunning(String name, ResourceMaintenance window) {
+        requirePackage(name);
+        var view = new PackageView(name, records, status, now);
+        requireKeepable(view, PackageRecords.definitions(records));
+        for (NodeStatus row : status.nodes()) {
+            boolean isUnable = view.candidates().contains(row.id())
+                    && view.presence(row.id())
+                            .filter(each -> each.host().facts().canKeep())
+                            .isEmpty();
+            if (isUnable || row.protocol().orElse(Protocol.VERSION) < Protocol.LEASE_CHANGES) {
+                throw notKeepable(
+                        name, row.name() + " has not reported that it supports that; upgrade all servers first");
+            }
+        }
+        return write(name, view.desired().keptRunning(window));
+    }
+
+    private static void requireKeepable(PackageView view, Map<String, PackageDefinition> all) {
+        String name = view.name();
+        if (all.getOrDefault(name, view.definition()).watchdog()
+                || view.presences()
+                        .anyMatch(each -> each.mayRun() && each.run().guard().byWatchdog())) {
+            throw notKeepable(name, "the watchdog would reset its host; use an ordinary maintenance");
+        }
+        var relations = new PackageRelations(all);
+        if (relations.group(name).size() > 1
+                || !relations.predecessors(name).isEmpty()
+                || !relations.followers(name).isEmpty()
+                || !relations.apart(name).isEmpty()) {
+            throw notKeepable(name, "before, together or apart ties it to other packages; use an ordinary maintenance");
+        }
+    }
+
+    private static RejectedException notKeepable(String name, String why) {
+        return new RejectedException("package \"" + name + "\" cannot keep running without its server, because " + why);
     }
 }

@@ -140,7 +140,11 @@ public final class PackageProblems {
                         "package " + each.name(),
                         "in maintenance until " + rest.until().truncatedTo(ChronoUnit.SECONDS)
                                 + (rest.reason().isEmpty() ? "" : " (" + rest.reason() + ")")
-                                + ": it is not checked, and no other node takes over",
+                                + ": it is not checked, and no other node takes over"
+                                + (PackageRecords.desiredState(each.name(), records)
+                                                .keepsRunning()
+                                        ? "; it keeps running when its server stops"
+                                        : ""),
                         "ends automatically, or with: "
                                 + wording.name(
                                         Remedies.endMaintenanceFor(PackageController.LEADERSHIP + each.name()))));

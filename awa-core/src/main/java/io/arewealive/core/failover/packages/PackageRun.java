@@ -2,6 +2,7 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.failover.packages.host.ControlScript;
 import io.arewealive.core.failover.packages.host.HeldAddresses;
+import io.arewealive.core.failover.packages.host.KeptRun;
 import io.arewealive.core.failover.packages.host.PackageControl;
 import io.arewealive.core.failover.packages.host.PackageToken;
 import io.arewealive.core.failover.packages.host.StopSupervisor;
@@ -40,6 +41,7 @@ final class PackageRun {
     private final PackageDecision.Start start;
     private final PackageToken token;
     private final String failureSecret;
+    private final KeptRun kept;
     private volatile PackageControl control;
     private volatile StopSupervisor.Order order = StopSupervisor.Order.NONE;
     private volatile boolean isStopping;
@@ -58,7 +60,9 @@ final class PackageRun {
             PackageCandidacy candidacy,
             PackageControl control,
             PackageDecision.Start start,
-            String failureSecret) {
+            String failureSecret,
+            KeptRun kept) {
+        this.kept = kept;
         this.context = context;
         this.candidacy = candidacy;
         this.supervisors = candidacy.supervisors();
@@ -83,14 +87,12 @@ final class PackageRun {
                 control.name(),
                 token,
                 definition.addresses(),
+                start.adopts(),
                 context.exec(),
                 context.threads(),
                 context.node().nanos(),
                 this::untilOthers);
-        synchronized (this) {
-            registry = Optional.of(supervisor);
-            registerWith(supervisor);
-        }
+        register(supervisor);
         if (isStopping) {
             return CallResult.failed("this node no longer holds the package");
         }
@@ -98,12 +100,41 @@ final class PackageRun {
             context.watchdog().arm(token.number(), this::untilOthers);
         }
         addresses = Optional.of(prepared);
+        if (start.adopts() && isStopped()) {
+            return new CallResult(CallResult.Kind.SUPERSEDED, "it has not kept running");
+        }
         Optional<String> refusal = prepared.assign(start.isFormerSilent());
         if (refusal.isPresent()) {
             return failed(refusal.get());
         }
+        if (start.adopts()) {
+            return CallResult.OK;
+        }
         Execution started = control.call(context.exec(), "start", token, definition.start(), true);
         return started.isDone() ? CallResult.OK : failed("its start command " + control.describe("start", started));
+    }
+
+    private synchronized void register(StopSupervisor supervisor) throws IOException {
+        if (start.adopts()) {
+            kept.restore(token);
+        }
+        registry = Optional.of(supervisor);
+        registerWith(supervisor);
+    }
+
+    /** Asks as a probe does, because the check of a run reports stopped resources as failed. */
+    private boolean isStopped() throws InterruptedException {
+        Execution status = control.call(context.exec(), "status", PackageToken.NONE, definition.status(), false);
+        return status.exitCode().orElse(-1) == ControlScript.STOPPED;
+    }
+
+    /** Ends this run without a stop. */
+    CallResult detach() throws IOException, InterruptedException {
+        if (KeptRun.isHostStopping(context.exec())) {
+            return CallResult.failed("its host is shutting down");
+        }
+        kept.save(token);
+        return addresses.orElseThrow().makePermanent().map(CallResult::failed).orElseGet(this::release);
     }
 
     /** Returns for how long certainly no other node can run the package; zero if this node may no longer hold it. */
@@ -152,11 +183,14 @@ final class PackageRun {
         return isStopping;
     }
 
-    CallResult stop() throws InterruptedException {
-        if (addresses.isEmpty()) {
+    CallResult stop() throws IOException, InterruptedException {
+        if (addresses.isPresent()) {
+            addresses.get().end();
+        } else if (start.adopts()) { // the package runs although its adoption has failed
+            register(supervisors.add(this));
+        } else {
             return end();
         }
-        addresses.get().end();
         Duration limit = definition.stop().plus(order.limit());
         long deadlineNanos = context.threads().nowNanos()
                 + limit.plus(SUPERVISOR_REPLACEMENT).toNanos();
@@ -198,6 +232,15 @@ final class PackageRun {
     }
 
     private CallResult end() {
+        try {
+            kept.delete();
+        } catch (IOException e) {
+            // the next run that is kept replaces the files
+        }
+        return release();
+    }
+
+    private CallResult release() {
         OptionalLong unused = stoppedNanos(); // read before the supervisor deletes it
         synchronized (this) {
             registry = Optional.empty();
@@ -257,7 +300,7 @@ final class PackageRun {
         return token;
     }
 
-    /** Returns whether a stop has succeeded. */
+    /** Returns whether a stop has succeeded, or the run is detached. */
     boolean hasEnded() {
         return hasEnded;
     }

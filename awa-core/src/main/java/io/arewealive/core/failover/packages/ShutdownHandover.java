@@ -2,6 +2,7 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.rules.CandidacyRules;
 import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.failover.packages.rules.PackagesSnapshot;
@@ -41,6 +42,7 @@ final class ShutdownHandover {
 
     /** Returns how long it should take at most to stop the packages, after those that depend on them. */
     Duration longestStop() {
+        boolean isAnyKept = held.keySet().stream().map(snapshots.get()::view).anyMatch(PackageView::keepsRunning);
         var relations = new PackageRelations(snapshots.get().definitions());
         return held.entrySet().stream()
                 .map(each -> {
@@ -49,7 +51,7 @@ final class ShutdownHandover {
                 })
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO)
-                .plus(MARGIN);
+                .plus(MARGIN.multipliedBy(isAnyKept ? 3 : 1));
     }
 
     /**

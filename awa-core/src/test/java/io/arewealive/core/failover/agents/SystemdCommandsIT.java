@@ -102,6 +102,15 @@ class SystemdCommandsIT {
                         .size());
     }
 
+    @Test
+    void restartsOfAnAdoptedUnitCountFromItsFirstCheck() throws Exception {
+        state("ActiveState=active NRestarts=5");
+        assertEquals(0, call(ResourceAction.MONITOR));
+
+        state("ActiveState=active NRestarts=7");
+        assertEquals(1, call(ResourceAction.MONITOR));
+    }
+
     private void state(String properties) throws IOException {
         Files.writeString(home.resolve("state"), "LoadState=loaded " + properties + "\n");
     }

@@ -71,7 +71,7 @@ class LinkLossTest {
 
     private void run(int seconds, Link... links) {
         for (int index = 0; index < links.length; index++) {
-            cluster.hosts.get(index).facts = new HostFacts("", links[index]);
+            cluster.hosts.get(index).facts = new HostFacts("", links[index], true);
         }
         cluster.run(seconds);
     }

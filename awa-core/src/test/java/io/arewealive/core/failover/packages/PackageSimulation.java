@@ -23,6 +23,9 @@ final class PackageSimulation {
     final SimCluster cluster;
     private final SplittableRandom random;
 
+    /** Whether the faults hit servers that restart while their package keeps running. */
+    boolean keepsRunning;
+
     PackageSimulation(long seed) {
         this(seed, FENCES.get(Math.floorMod(seed, FENCES.size())));
     }
@@ -44,6 +47,9 @@ final class PackageSimulation {
                     .filter(host -> !host.isRetired && random.nextInt(4) > 0)
                     .findFirst()
                     .orElseGet(this::anyHost);
+            if (keepsRunning) {
+                restartAndKeep(victim);
+            }
             do {
                 switch (random.nextInt(5)) {
                     case 0 -> breakScript(victim);
@@ -59,6 +65,18 @@ final class PackageSimulation {
             cluster.members().stream().filter(any -> random.nextInt(4) == 0).forEach(SimHost::startServer);
         }
         recover();
+    }
+
+    private void restartAndKeep(SimHost victim) {
+        cluster.supportKeeping();
+        if (cluster.keepRunning(anySeconds() + 3)) {
+            cluster.run(1);
+            victim.server.ifPresent(SimServer::close);
+            cluster.after(anySeconds() * SECOND, victim::startServer);
+            for (int ticks = random.nextInt(40); ticks > 0; ticks--) {
+                cluster.tick();
+            }
+        }
     }
 
     private void define() {

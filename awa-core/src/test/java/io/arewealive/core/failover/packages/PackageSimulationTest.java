@@ -49,6 +49,25 @@ class PackageSimulationTest {
         }
     }
 
+    @Test
+    void keepsGuaranteesWhilePackagesOutlastTheirServers() {
+        long adoptions = 0;
+        for (long seed = 0; seed < Integer.getInteger("test.packages.seeds", Effort.of(18, 200)); seed++) {
+            var simulation = new PackageSimulation(seed);
+            simulation.keepsRunning = true;
+            try {
+                simulation.run();
+            } catch (SimChecks.Violation e) {
+                simulation.cluster.trace.forEach(System.out::println);
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+            adoptions += simulation.cluster.trace.stream()
+                    .filter(line -> line.endsWith("adopts the package"))
+                    .count();
+        }
+        assertTrue(adoptions > 5, "too few adoptions: " + adoptions);
+    }
+
     /** With this seed, a node is replaced between the confirmation of its fence and its call. */
     @Test
     void doesNotFenceANodeThatHasJustTakenOverTheName() {

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.failover.PackageChange;
+import io.arewealive.failover.PackageStatus.PackageState;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -21,6 +22,7 @@ final class PlannedOperations {
         List<SimCluster.Fence> fences = List.of(SimCluster.Fence.values());
         cluster = new SimCluster(seed, fences.get(Math.floorMod(seed, fences.size())));
         random = cluster.random.split();
+        cluster.supportKeeping();
         cluster.define(Map.of("start_timeout", "20"));
         cluster.run(20);
         lastRunning = cluster.now;
@@ -29,7 +31,7 @@ final class PlannedOperations {
     void run() {
         for (int step = 0; step < 10; step++) {
             SimHost host = random.nextBoolean() ? holder() : anyHost();
-            switch (random.nextInt(7)) {
+            switch (random.nextInt(8)) {
                 case 0 -> cluster.change(PackageChange.move(SimCluster.NAME, anyHost().name));
                 case 1 -> cluster.change(PackageChange.unbind(SimCluster.NAME));
                 case 2 -> restart(host, 0);
@@ -39,6 +41,7 @@ final class PlannedOperations {
                     commandAfter(random.nextInt(10));
                     restart(host, 0);
                 }
+                case 6 -> restartAndKeep();
                 default -> {
                     host.isInMaintenance = true;
                     pass(random.nextInt(20));
@@ -61,6 +64,18 @@ final class PlannedOperations {
     /** Any command begins a new round of probes. */
     void commandAfter(int ticks) {
         cluster.after(ticks * SimCluster.TICK, () -> cluster.change(PackageChange.run(SimCluster.NAME)));
+    }
+
+    private void restartAndKeep() {
+        if (cluster.shown().state() == PackageState.RUNNING && cluster.keepRunning(600)) {
+            pass(2);
+            SimHost host = holder();
+            host.server.orElseThrow().close();
+            pass(30);
+            host.startServer();
+            pass(15);
+            cluster.beginMaintenance(0);
+        }
     }
 
     void upgrade() {

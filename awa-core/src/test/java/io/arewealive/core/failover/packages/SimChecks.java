@@ -63,6 +63,11 @@ final class SimChecks {
         return run;
     }
 
+    /** Nothing excuses a start beside a run that its server has left behind. */
+    void kept(SimHost host, boolean isKept) {
+        runs.get(host).isFrozen = isKept;
+    }
+
     void startedByHand(SimHost host) {
         begin(host).isByHand = true;
     }

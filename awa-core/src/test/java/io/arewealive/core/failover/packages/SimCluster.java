@@ -8,6 +8,7 @@ import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.core.failover.leadership.LeadershipView;
+import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.rules.PackageSection;
 import io.arewealive.core.records.RecordCache;
@@ -249,6 +250,16 @@ final class SimCluster {
     boolean beginMaintenance(long seconds) {
         return operate(operations ->
                 operations.maintenance(NAME, Optional.of(new ResourceMaintenance(wall().plusSeconds(seconds), ""))));
+    }
+
+    /** Lets all nodes report that they can keep a package running. */
+    void supportKeeping() {
+        hosts.forEach(host -> host.facts = new HostFacts("", HostFacts.Link.UNKNOWN, true));
+    }
+
+    boolean keepRunning(long seconds) {
+        return operate(
+                operations -> operations.keepRunning(NAME, new ResourceMaintenance(wall().plusSeconds(seconds), "")));
     }
 
     ClusterStatus status(SimHost viewer) {

@@ -68,6 +68,7 @@ class SimServer implements LocalNode {
     private long leftToken;
     private long endingToken;
     private Optional<Presence.Run> run = Optional.empty();
+    private Optional<Presence.Run> adopted = Optional.empty();
     private boolean isStopping;
     private boolean isClosing;
     private boolean handsOver;
@@ -240,6 +241,17 @@ class SimServer implements LocalNode {
             return host.call(Word.STATUS, definition.status(), works -> answer(request, works && host.programRuns));
         } else if (request instanceof PackageDecision.StopStray stop) {
             return host.callStop(stop.timeout(), isStopped -> answer(request, isStopped));
+        } else if (request instanceof PackageDecision.Detach) {
+            return host.call(Word.STATUS, definition.status(), works -> {
+                if (works) {
+                    host.log("leaves the package running");
+                    cluster.checks.kept(host, true);
+                    run = Optional.empty();
+                }
+                answer(request, works);
+            });
+        } else if (request instanceof PackageDecision.Start start && start.adopts()) {
+            return adopt(start);
         } else if (request instanceof PackageDecision.Start start) {
             run = Optional.of(start.run());
             runs++;
@@ -255,10 +267,27 @@ class SimServer implements LocalNode {
             }
             return host.call(Word.START, definition.start(), works -> answer(request, works && isPermitted));
         }
+        run = run.or(() -> adopted);
         isStopping = true;
         return host.callStop(definition.stop(), isStopped -> {
             host.watchdog.stopEnded(isStopped);
             inbox.add(() -> stopped(request, isStopped));
+        });
+    }
+
+    /** The supervisor learns of the run only after some time. */
+    private SimHost.ScriptCall adopt(PackageDecision.Start start) {
+        runs++;
+        host.stoppedNanos = OptionalLong.empty();
+        isStopping = false;
+        adopted = Optional.of(start.run());
+        return host.call(Word.STATUS, definition.status(), works -> {
+            host.log("adopts the package");
+            run = adopted;
+            cluster.checks.kept(host, start.run().isFrozen());
+            machine.returned(
+                    start.number(),
+                    host.programRuns ? CallResult.OK : new CallResult(CallResult.Kind.SUPERSEDED, "stopped"));
         });
     }
 

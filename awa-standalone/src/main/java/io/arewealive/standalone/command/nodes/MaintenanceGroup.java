@@ -54,6 +54,11 @@ public final class MaintenanceGroup extends Group {
         @Option(names = "--reason", paramLabel = "T", description = "Reason, shown in the status.")
         private String reason = "";
 
+        @Option(
+                names = "--keep-running",
+                description = "For a package: leave it running, with its addresses, while its server restarts.")
+        private boolean keepsRunning;
+
         OnCommand(Shell shell) {
             super(shell);
         }
@@ -67,6 +72,13 @@ public final class MaintenanceGroup extends Group {
 
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
+            if (keepsRunning) {
+                MaintenanceTarget target = findResource(server)
+                        .filter(it -> it.longName().startsWith("package."))
+                        .orElseThrow(() -> new CommandFailed(
+                                Exit.FAILED, "--keep-running needs the name of a package; see awa package status"));
+                return server.maintenance().beginKeepRunning(id, target.name(), time, reason, timeout);
+            }
             return findResource(server)
                     .map(it -> server.maintenance().beginFor(id, it.longName(), time, reason, timeout))
                     .orElseGet(() -> server.maintenance().begin(id, target(server), time, reason, timeout));

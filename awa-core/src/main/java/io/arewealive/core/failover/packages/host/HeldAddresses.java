@@ -55,6 +55,7 @@ public final class HeldAddresses {
     /**
      * Determines the interfaces, and records which addresses must be removed after the run.
      *
+     * @param adopts whether the host may still have them from the former process
      * @param free returns for how long certainly no other node can run the package; zero if this node may no longer hold it
      * @throws IOException if an address cannot be assigned to this host
      */
@@ -62,6 +63,7 @@ public final class HeldAddresses {
             String name,
             PackageToken run,
             List<ServiceAddress> addresses,
+            boolean adopts,
             NodeExec exec,
             Threads threads,
             LongSupplier nanos,
@@ -70,7 +72,9 @@ public final class HeldAddresses {
         List<PlacedAddress> all = new ArrayList<>();
         for (ServiceAddress each : addresses) {
             var placed = new PlacedAddress(run, each, exec, nanos);
-            placed.requireNotOwn();
+            if (!adopts) {
+                placed.requireNotOwn();
+            }
             all.add(placed);
         }
         if (!all.isEmpty()) {
@@ -138,6 +142,18 @@ public final class HeldAddresses {
                 var unused = each.assign(seconds); // if this fails, the address is removed slightly earlier
             }
         }
+    }
+
+    /** Ends the renewal, and leaves the addresses on the host without a time limit. Returns the problem. */
+    public Optional<String> makePermanent() throws InterruptedException {
+        end();
+        for (PlacedAddress each : all) {
+            Optional<String> failure = each.assign(PlacedAddress.FOREVER);
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+        return Optional.empty();
     }
 
     private synchronized int lastLifetime() {

@@ -74,12 +74,16 @@ public record PackageToken(
 
     /** Returns the file that exists if this run is known not to have started the resource with this index. */
     Path unstarted(int index) {
-        return started.resolveSibling(number() + ".unstarted-" + index);
+        return file("unstarted-" + index);
     }
 
     /** Returns the file in which the resource with this index keeps state during this run. */
     Path resourceFile(int index) {
-        return started.resolveSibling(number() + ".resource-" + index);
+        return file("resource-" + index);
+    }
+
+    Path file(String extension) {
+        return started.resolveSibling(number() + "." + extension);
     }
 
     /** Returns the environment variables that mark all processes of this run. */

@@ -24,6 +24,8 @@ import java.util.regex.Pattern;
  * is installed.
  */
 final class PlacedAddress {
+    /** The lifetime of an address that does not expire. */
+    static final int FOREVER = Integer.MAX_VALUE;
 
     /** The required programs are in directories that the PATH of a service may lack. */
     private static final String PATH =
@@ -109,7 +111,7 @@ final class PlacedAddress {
 
     /** Assigns the address to the interface, or renews its lifetime. Returns the problem. */
     Optional<String> assign(int seconds) throws InterruptedException {
-        String time = Integer.toString(seconds);
+        String time = seconds == FOREVER ? "forever" : Integer.toString(seconds);
         long now = nanos.getAsLong();
         Execution put = call(
                 CALL_TIMEOUT,
@@ -126,7 +128,8 @@ final class PlacedAddress {
         if (put.isDone()) {
             validUntilNanos = OptionalLong.of(now + Duration.ofSeconds(seconds).toNanos());
         }
-        boolean isLate = put.outcome() == ExecutionOutcome.NOT_BEGUN
+        boolean isLate = seconds != FOREVER
+                && put.outcome() == ExecutionOutcome.NOT_BEGUN
                 && validUntilNanos.isPresent()
                 && nanos.getAsLong() - validUntilNanos.getAsLong()
                         < 0; // there is time for another renewal before it expires

@@ -5,10 +5,11 @@ package io.arewealive.core.failover.packages.records;
  *
  * @param resources the agents in its file, in their order; empty if unknown. Parameters are omitted: they may be secret, or differ on purpose
  * @param link the state of the network interfaces for the addresses
+ * @param canKeep whether its version knows {@link Presence.State#KEPT}
  */
-public record HostFacts(String resources, Link link) {
+public record HostFacts(String resources, Link link, boolean canKeep) {
     /** The facts of a node that has reported none, such as one of an earlier version. */
-    public static final HostFacts UNKNOWN = new HostFacts("", Link.UNKNOWN);
+    public static final HostFacts UNKNOWN = new HostFacts("", Link.UNKNOWN, false);
 
     /** Whether clients can reach the addresses on a node. */
     public enum Link {

@@ -57,9 +57,14 @@ public final class PackageRecords {
                     (DesiredPackageState desired, RecordBuilder fields) -> fields.put("run", desired.run())
                             .putObject("ban", nested -> new TreeMap<>(desired.ban()).forEach(nested::put))
                             .put("move", desired.move())
-                            .putMaintenance(desired.rest()),
+                            .putMaintenance(desired.rest())
+                            .putIfSet("keepRunning", desired.keepsRunning()),
                     fields -> new DesiredPackageState(
-                            fields.flag("run", true), fields.findText("move"), bans(fields), fields.maintenance()))
+                            fields.flag("run", true),
+                            fields.findText("move"),
+                            bans(fields),
+                            fields.maintenance(),
+                            fields.flag("keepRunning", false)))
             .named("wish");
 
     /** The last report of the node that runs each package, or ran it last. */

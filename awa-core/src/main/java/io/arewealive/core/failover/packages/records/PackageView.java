@@ -122,6 +122,16 @@ public final class PackageView {
                         && each.desiredRevision() == records.revision(PackageRecords.DESIRED_STATES, name));
     }
 
+    /** Returns whether a server that closes now should leave the package running. */
+    public boolean keepsRunning() {
+        return isInMaintenance() && desired().run() && desired().keepsRunning();
+    }
+
+    /** Returns where a server has left the package running. */
+    public Optional<Presence> kept() {
+        return presences().filter(each -> each.state() == State.KEPT).findFirst();
+    }
+
     public Optional<HeldLease> held() {
         return leadership.held();
     }

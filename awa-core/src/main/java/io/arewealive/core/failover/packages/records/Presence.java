@@ -44,7 +44,9 @@ public record Presence(
         /** A stop has failed. */
         STOP_FAILED(true),
         /** The node is online, and has not reported a probe in time. */
-        UNANSWERED(true);
+        UNANSWERED(true),
+        /** The package may run without a lease and a stop supervisor, because it outlasts a restart of its server. */
+        KEPT(true);
 
         private final boolean mayRun;
 
@@ -94,6 +96,11 @@ public record Presence(
             return new Run(token, isFrozen, hasFence, guard, "", "");
         }
 
+        /** Returns a copy for a run that continues without its server. */
+        public Run kept() {
+            return new Run(token, true, hasFence, guard, "", "");
+        }
+
         /** Returns a copy for a run that is over. Its guard does not cover what is found on the node later. */
         public Run over() {
             return new Run(token, isFrozen, hasFence, HostGuard.NONE, "", "");
@@ -123,7 +130,9 @@ public record Presence(
 
     /** Returns whether the package is expected to continue if its node is lost, so that elapsed time means nothing. */
     public boolean outlastsNode() {
-        return isStray() || (run.isFrozen() && (state == State.STARTED || state == State.CHECKING));
+        return isStray()
+                || state == State.KEPT
+                || (run.isFrozen() && (state == State.STARTED || state == State.CHECKING));
     }
 
     /** Returns whether a fence agent has switched the host off, and the node has not reported since. Nothing else gives this state a defect. */

@@ -59,7 +59,7 @@ public record PresenceEvents(PackageView view, Presence presence) {
         String what = switch (presence.state()) {
             case STOPPED -> " is stopped on ";
             case PRESUMED, OVERRULED -> " counts as stopped on ";
-            case STARTED, CHECKING, FOUND, STOP_FAILED, UNANSWERED -> " is no longer blocked on ";
+            case STARTED, CHECKING, FOUND, STOP_FAILED, UNANSWERED, KEPT -> " is no longer blocked on ";
         };
         return event(Severity.INFO, state(), what + view.describe(presence));
     }

@@ -24,6 +24,7 @@ public final class PresenceRecords {
                     .putIfSet("resources", presence.host().facts().resources())
                     .putIfSet("linkUp", presence.host().facts().link() == HostFacts.Link.UP)
                     .putIfSet("linkDown", presence.host().facts().link() == HostFacts.Link.DOWN)
+                    .putIfSet("canKeep", presence.host().facts().canKeep())
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
@@ -42,7 +43,7 @@ public final class PresenceRecords {
                             fields.text("name"),
                             fields.text("host"),
                             fields.number("incarnation"),
-                            new HostFacts(fields.text("resources", ""), link(fields))),
+                            new HostFacts(fields.text("resources", ""), link(fields), fields.flag("canKeep", false))),
                     fields.word("state", State.class),
                     fields.number("round"),
                     new Presence.Run(

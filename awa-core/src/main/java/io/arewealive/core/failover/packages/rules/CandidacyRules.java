@@ -63,8 +63,11 @@ public final class CandidacyRules {
         return step.view().implied().filter(Presence::isStray).isPresent();
     }
 
-    /** A candidate releases the lease of its former process, so the package must be recorded as stopped before. */
+    /** A candidate releases the lease of its former process, so the package must be recorded as stopped or kept before. */
     private boolean mayEnter(PackageStep step) {
+        if (step.isKeptHere()) {
+            return !step.local().hasFormerSupervisor();
+        }
         if (step.view().mayRunHere()
                 || step.local().hasFormerSupervisor()
                 || (step.view().definition().scripted()

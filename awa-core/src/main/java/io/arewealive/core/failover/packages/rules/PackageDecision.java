@@ -47,12 +47,17 @@ public sealed interface PackageDecision {
      * Begins a run: passes it to the stop supervisor, assigns its addresses and starts the package.
      *
      * @param isFormerSilent whether a lost node may still have the addresses
+     * @param adopts whether the package is not started, because the former process has left it running
      */
-    record Start(long number, Presence.Run run, int attempt, Optional<String> before, boolean isFormerSilent)
+    record Start(
+            long number, Presence.Run run, int attempt, Optional<String> before, boolean isFormerSilent, boolean adopts)
             implements Call {
         /** The last attempt whose number differs from the first one of the next token. */
         public static final int LAST_ATTEMPT = 999;
     }
+
+    /** Ends the current run, but leaves the package and its addresses as they are. After a failure, it must be stopped. */
+    record Detach(long number) implements Call {}
 
     /** Checks the package of the current run. */
     record Check(long number) implements Call {}

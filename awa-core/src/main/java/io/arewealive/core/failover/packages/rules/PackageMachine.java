@@ -81,11 +81,11 @@ public final class PackageMachine {
             resumption.returned(number, result);
         });
         results.clear();
-        if (!hasRun() && view.isDefined()) {
+        if (!hasRun() && view.isDefined() && !runs.awaitsAdoption(step)) {
             probes.decide(step);
         }
         resumption.decide(step);
-        if (!resumption.delaysStop(step)) {
+        if (!resumption.delaysStop(step) && !runs.keep(step)) {
             candidacy.decide(step, runs.hasStarted(), isFit(step));
         }
         reports.update(step);
@@ -111,7 +111,8 @@ public final class PackageMachine {
     private boolean isFit(PackageStep step) {
         return runs.current()
                 .map(run -> runs.stopProblem().isEmpty() || step.view().isCurrent(run.token()))
-                .orElseGet(() -> probes.finding() == ProbeRules.Finding.STOPPED && step.hasControl());
+                .orElseGet(() -> (probes.finding() == ProbeRules.Finding.STOPPED || runs.awaitsAdoption(step))
+                        && step.hasControl());
     }
 
     private void write(PackageStep step, Proposal proposal) {

@@ -47,6 +47,11 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
 
     /** Returns the options for the election; empty if this node should not participate. */
     Optional<LeadershipOptions> options(String name) {
+        PackageView view = packages.view(name);
+        Optional<NodeId> keeper = view.kept().map(Presence::node).filter(node -> !view.isLost(node));
+        if (keeper.isPresent()) { // it needs the lease to adopt the package, even if it then has to stop it
+            return keeper.filter(packages.status().viewerId()::equals).map(any -> options(MOVED_PRIORITY));
+        }
 
         if (desiredState(name).run() && isInMaintenance(name)) { // it stays on its node, and no other node takes over
             return isHere(name) || isResuming(name)

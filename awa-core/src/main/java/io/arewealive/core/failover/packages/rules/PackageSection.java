@@ -42,6 +42,17 @@ public final class PackageSection {
     }
 
     private static PackageStatus withPresences(PackageStatus reported, PackageView view) {
+        Optional<Presence> kept =
+                view.kept().filter(each -> view.keepsRunning() && each.problem().isEmpty());
+        if (kept.isPresent()) {
+            return with(
+                    reported,
+                    PackageState.RUNNING,
+                    kept.map(view::nameOf),
+                    reported.token(),
+                    view.report().map(PackageReport::since),
+                    Optional.of("its server has left it running, and has not adopted it yet"));
+        }
         Optional<Presence> obstacle = view.obstacle();
         if (obstacle.isPresent()) {
             return withObstacle(reported, view, obstacle.get());

@@ -90,6 +90,14 @@ record PackageStep(
         return local.lease().filter(lease -> view.isCurrent(lease.token())).isPresent();
     }
 
+    /** Returns whether the records say that a process of this data directory has left the package running. */
+    boolean isKeptHere() {
+        return view.own()
+                .filter(own -> own.state() == Presence.State.KEPT
+                        && local.isOwnIncarnation(own.host().incarnation()))
+                .isPresent();
+    }
+
     Presence.Host self() {
         NodeId id = view.status().viewerId();
         return new Presence.Host(

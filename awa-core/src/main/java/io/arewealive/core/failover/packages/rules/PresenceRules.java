@@ -47,12 +47,14 @@ final class PresenceRules {
             return Optional.of(new Proposal(new Change(
                     step.writes().put(stored.detached()), step.writes().delete(stored.node()))));
         }
-        Presence next = runs.current().map(run -> ofRun(step, stored, run)).orElseGet(() -> ofProbe(step, stored));
+        Presence next = runs.current()
+                .map(run -> ofRun(step, stored, run))
+                .orElseGet(() -> runs.awaitsAdoption(step) ? stored : ofProbe(step, stored));
         if (next.equals(stored)) {
             return Optional.empty();
         }
         Change change = step.writes().presence(next);
-        if (next.state() == State.STARTED) {
+        if (next.state() == State.STARTED || next.state() == State.KEPT) {
             change = change.and(new Change(new KvWrite.RequireLease(next.run().token())));
         } else if (wasLate && stored.state() == State.PRESUMED && !next.mayRun()) {
             change = change.and(new Change(List.of(), List.of(new PresenceEvents(step.view(), next).stoppedLate())));
@@ -80,7 +82,7 @@ final class PresenceRules {
         if (step.view().isCurrent(run.token())) {
             return new Presence(
                     step.self().with(step.local().facts()),
-                    State.STARTED,
+                    runs.state(),
                     step.view().round(),
                     run);
         }

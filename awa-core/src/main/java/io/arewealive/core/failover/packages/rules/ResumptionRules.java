@@ -60,10 +60,10 @@ final class ResumptionRules {
         }
         Optional<Resumption> own =
                 view.resumption().filter(each -> each.node().equals(step.self().id()));
-        if (own.isEmpty()) {
+        if (own.isEmpty() || step.isKeptHere()) {
             return Optional.empty();
         }
-        if (!own.get().isDue()) {
+        if (!own.get().isDue() && !runs.isRunning()) {
             dueNanos = step.nanos();
             return step.placement().canResume(view.name())
                     ? write(step, own.get().desiredRevision(), true)

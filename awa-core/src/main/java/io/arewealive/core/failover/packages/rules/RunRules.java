@@ -11,6 +11,7 @@ import io.arewealive.core.failover.packages.rules.LocalNode.Lease;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongFunction;
 
 /**
@@ -21,13 +22,18 @@ final class RunRules {
     static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration SHORT_DELAY = Duration.ofMillis(500);
 
+    /** How long a closing server tries to record that it leaves the package running. */
+    private static final Duration KEEP_DELAY = Duration.ofSeconds(4);
+
     private enum Phase {
         IDLE,
         /** The presence is being written. Nothing is started yet. */
         ANNOUNCING,
         STARTING,
         RUNNING,
-        STOPPING
+        STOPPING,
+        /** The presence says that the package is kept, and the stop supervisor is releasing it. */
+        DETACHING
     }
 
     private final CandidacyRules candidacy;
@@ -43,6 +49,13 @@ final class RunRules {
     private long call;
     private long callRound;
     private long nextCallNanos;
+    private OptionalLong keepNanos = OptionalLong.empty();
+
+    /** Whether the stop supervisor may not know the run: from before it is detached until after it is adopted. */
+    private boolean isKept;
+
+    /** Whether the last run of this process has ended with a stop. */
+    private boolean hasStopped;
 
     /** When other nodes may consider the package stopped, unless the lease is renewed. */
     private long overdueNanos;
@@ -68,7 +81,41 @@ final class RunRules {
             case STARTING, RUNNING ->
                 lease(step).ifPresentOrElse(lease -> watch(step, lease), () -> stop(step, Optional.empty()));
             case STOPPING -> callIfDue(step, PackageDecision.Stop::new);
+            case DETACHING -> {}
         }
+    }
+
+    /** Leaves the package running if the server closes, once that is recorded. Returns whether the stop must wait for that. */
+    boolean keep(PackageStep step) {
+        boolean isUp = isRunning() || (isKept && phase == Phase.STARTING);
+        if (!isUp || !step.local().isClosing() || !step.view().keepsRunning() || definition.watchdog()) {
+            return phase == Phase.DETACHING;
+        }
+        keepNanos = OptionalLong.of(keepNanos.orElse(step.nanos()));
+        // The record of an adoption does not count, because a write that ends it may be on its way.
+        isKept |= isRecorded(step);
+        if (isKept && isRunning() && isRecorded(step)) {
+            phase = Phase.DETACHING;
+            call = step.call(PackageDecision.Detach::new);
+        }
+        return !step.hasElapsed(keepNanos.getAsLong(), KEEP_DELAY);
+    }
+
+    /** Returns whether the package was left running here, and this process has neither adopted nor stopped it. */
+    boolean awaitsAdoption(PackageStep step) {
+        return !hasStarted() && !hasStopped && step.isKeptHere();
+    }
+
+    /** Returns the state that the presence of the current run must have while its lease lasts. */
+    Presence.State state() {
+        return isKept ? Presence.State.KEPT : Presence.State.STARTED;
+    }
+
+    private boolean isRecorded(PackageStep step) {
+        return step.view()
+                .own()
+                .filter(own -> own.state() == state() && current().equals(Optional.of(own.run())))
+                .isPresent();
     }
 
     private Optional<Lease> lease(PackageStep step) {
@@ -84,6 +131,9 @@ final class RunRules {
             candidacy.resign(step, RETRY_DELAY);
             return false;
         }
+        if (awaitsAdoption(step) || (isKept && phase == Phase.ANNOUNCING)) {
+            return step.isKeptHere() && step.isHolder() && !lease.left().isZero() && !probes.isCalling();
+        }
         long round = step.view().round();
         return step.isHolder()
                 && !lease.left().isZero()
@@ -96,7 +146,8 @@ final class RunRules {
 
     /** Begins only while the record says that the package is stopped, so that no delayed write of a stop can follow the announcement. */
     private void announce(PackageStep step, Lease lease) {
-        if (step.view().mayRunHere() || !reports.isEmpty()) {
+        isKept = awaitsAdoption(step);
+        if ((step.view().mayRunHere() && !isKept) || !reports.isEmpty()) {
             return;
         }
         definition = step.local().candidacy().orElseThrow().definition();
@@ -120,23 +171,22 @@ final class RunRules {
     }
 
     private void start(PackageStep step, Lease lease) {
-        if (step.view()
-                .own()
-                .filter(own ->
-                        own.state() == Presence.State.STARTED && own.run().equals(run))
-                .isEmpty()) {
+        if (!isRecorded(step)) {
             return;
         }
         boolean isFormerSilent = step.view()
                 .others()
                 .anyMatch(each -> each.run().token() != 0 && each.state() != Presence.State.STOPPED);
         phase = Phase.STARTING;
+        hasStopped = false;
         startedNanos = step.nanos();
         lastCheck = Optional.empty();
         Optional<String> before = attempt == 0 ? previousNode(step, lease) : reports.before();
         reports.begin(lease.holder().why(), before);
-        reports.add(step, run, PackageState.STARTING, Optional.empty());
-        call = step.call(number -> new PackageDecision.Start(number, run, attempt, before, isFormerSilent));
+        if (!isKept) {
+            reports.add(step, run, PackageState.STARTING, Optional.empty());
+        }
+        call = step.call(number -> new PackageDecision.Start(number, run, attempt, before, isFormerSilent, isKept));
         watch(step, lease);
     }
 
@@ -153,7 +203,7 @@ final class RunRules {
         // The stop supervisor may have acted, with or without success, although the lease has survived.
         if (step.view()
                 .own()
-                .filter(own -> own.state() != Presence.State.STARTED)
+                .filter(own -> own.state() != Presence.State.STARTED && own.state() != Presence.State.KEPT)
                 .isPresent()) {
             candidacy.resign(step, SHORT_DELAY);
             stop(step, Optional.empty());
@@ -215,6 +265,12 @@ final class RunRules {
         }
         if (phase == Phase.STOPPING) {
             stopReturned(step, result);
+        } else if (phase == Phase.DETACHING) {
+            phase = Phase.IDLE;
+            if (!result.isOk()) {
+                step.decide(new PackageDecision.Warn("it cannot keep running: " + result.message()));
+                stop(step, Optional.empty());
+            }
         } else if (phase == Phase.RUNNING && step.view().isInMaintenance()) {
             callAfter(step, Duration.ZERO); // the operator may have stopped it since the check began
         } else if (result.kind() == CallResult.Kind.SUPERSEDED) {
@@ -224,6 +280,7 @@ final class RunRules {
             stop(step, lease(step).filter(lease -> !lease.left().isZero()).flatMap(any -> result.problem()));
         } else if (phase == Phase.STARTING) {
             phase = Phase.RUNNING;
+            isKept = false;
             lastCheck = Optional.of(result).filter(any -> step.view().isInMaintenance()); // no check follows then
 
             callAfter(step, Duration.ZERO);
@@ -243,6 +300,7 @@ final class RunRules {
             return;
         }
         phase = Phase.IDLE;
+        hasStopped = true;
         probes.runEnded(callRound);
         if (definition.watchdog()) {
             probes.repeat(); // the run may have failed because it could not be armed
@@ -258,7 +316,7 @@ final class RunRules {
 
     /** Returns the run that is announced or has begun; empty once the package is stopped. */
     Optional<Presence.Run> current() {
-        return phase == Phase.IDLE ? Optional.empty() : Optional.of(run);
+        return phase == Phase.IDLE ? Optional.empty() : Optional.of(isKept ? run.kept() : run);
     }
 
     /** Returns whether a start has begun, and no stop has succeeded since. */

@@ -21,7 +21,9 @@ read_now() { # sets now to the hundredths of a second since the host was started
 }
 
 left() { # TOKEN: prints the processes of a package, which have its mark or are in the control group of one of its starts
-  grep -lz "^AWA_PACKAGE_RUN=$here-$1\$" /proc/[0-9]*/environ 2>/dev/null | cut -d/ -f3
+  marks=$here-$1
+  while read -r mark; do marks="$marks|$mark"; done 2>/dev/null <"$dir/$1.marks" # of the runs that this one has adopted
+  grep -Elz "^AWA_PACKAGE_RUN=($marks)\$" /proc/[0-9]*/environ 2>/dev/null | cut -d/ -f3
   while read -r _ group; do [ -z "$group" ] || cat "$group/cgroup.procs"; done 2>/dev/null <"$dir/$1.start"
   return 0
 }
