@@ -48,13 +48,15 @@ public final class ProgramRunner implements AutoCloseable {
     private static final Duration OUTPUT_TIMEOUT = Duration.ofMillis(200);
 
     /**
-     * Joins the control group and switches to another user, before it executes the program.
+     * Joins the control group, gives up the protection that the systemd drop-in grants the server, and switches to another user, before it executes the program.
      *
      * <p>Java closes the pipes of a process when the process ends. Processes that the program has left running would then be killed by
      * their next line of output. Therefore they write to a relay, which stores the beginning of the output in a file and discards the rest.
      */
     private static final String START_SCRIPT = """
             [ -z "$1" ] || echo $$ >"$1"
+            [ -z "$PROGRAM_OOM_SCORE_ADJUST" ] || echo "$PROGRAM_OOM_SCORE_ADJUST" 2>/dev/null >/proc/self/oom_score_adj
+            [ -z "$PROGRAM_NICE" ] || renice "$PROGRAM_NICE" -p $$ >/dev/null 2>&1
             if [ -n "$3" ]; then
               relay() {
                 trap '' HUP INT TERM

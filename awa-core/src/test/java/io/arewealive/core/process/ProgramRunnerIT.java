@@ -76,6 +76,19 @@ class ProgramRunnerIT {
         assertEquals("no licence\n", ran.err());
     }
 
+    @Test
+    void programsGetTheirOwnOomScoreAndPriority() throws Exception {
+        ExecutionResult ran = runner.run(new ProgramCall(
+                List.of("/bin/sh", "-c", "cat /proc/self/oom_score_adj; nice"),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of("PROGRAM_OOM_SCORE_ADJUST", "1000", "PROGRAM_NICE", "19"),
+                MINUTE,
+                false));
+
+        assertEquals("1000\n19\n", ran.out());
+    }
+
     /** Simulates many slow checks. */
     @Test
     void reservesCapacityForPackages() throws Exception {
