@@ -1,7 +1,8 @@
-# Three Debian hosts db-1 to db-3 (10.0.0.1 to 10.0.0.3) with systemd, in network namespaces without a route out. The caller sets $work.
+# Three Debian hosts db-1 to db-3 (10.0.0.1 to 10.0.0.3) with systemd, in network namespaces without a route out. The caller sets $work and $page.
 
 prefix=awa-hosts-${work##*[!A-Za-z0-9]}
 hosts=(db-1 db-2 db-3)
+nspawn_options=()
 
 # download_dependencies ROOT PACKAGE…: fills the cache of apt, because the hosts cannot reach a mirror.
 download_dependencies() {
@@ -37,7 +38,7 @@ power_on() {
   (
     for group in $(control_groups "$1"); do echo "$BASHPID" >"$group/cgroup.procs"; done
     exec setsid systemd-nspawn --quiet --boot --register=no --keep-unit --console=passive --resolv-conf=off --link-journal=no \
-      --directory="$work/$1" --network-namespace-path="/run/netns/$prefix-$1" --capability=CAP_NET_ADMIN
+      --directory="$work/$1" --network-namespace-path="/run/netns/$prefix-$1" --capability=CAP_NET_ADMIN "${nspawn_options[@]}"
   ) </dev/null >>"$work/$1.log" 2>&1 &
   echo $! >"$work/$1.pid"
   disown
@@ -77,4 +78,32 @@ destroy_hosts() {
     for group in $(control_groups "$host"); do find "$group" -depth -type d -delete 2>/dev/null || true; done
   done
   ip netns delete "$prefix" 2>/dev/null || true
+}
+
+clean_up() {
+  local code=$?
+  if ((code != 0)); then
+    for host in "${hosts[@]}"; do on "$host" 'journalctl --no-pager -u awa -n 25' || true; done
+  fi
+  destroy_hosts
+  rm -rf --one-file-system "$work"
+  exit "$code"
+}
+
+all_healthy() {
+  for host in "${hosts[@]}"; do
+    await "$host is healthy" on "$host" 'status=$(awa status); code=$?; echo "$status"; [[ $code = 0 && $status = *"3 of 3 online"* ]]'
+  done
+}
+
+# Runs the lines "HOST# COMMAND" of a section of the page. TOKEN is what the previous commands have printed.
+run_section() {
+  local line command token=
+  while read -r line <&3; do
+    command=${line#*# }
+    echo "$line"
+    on "${line%%#*}" "${command/TOKEN/$token}" >"$work/output" 2>&1 </dev/null || [[ $command = "awa status" ]] || fail "$(cat "$work/output")"
+    [[ $command = apt* ]] || cat "$work/output"
+    token=$(grep -Eo '[0-9a-f]{32}\.[0-9a-f]{32}' "$work/output" || echo "$token")
+  done 3< <(sed -n "/^## $1\$/,/^## /p" "$page" | grep -E '^db-[0-9]# ' || echo 'db-1# false')
 }
