@@ -26,8 +26,7 @@ final class HostProblems {
                 view.presences().filter(each -> !view.isLost(each.node())).toList();
         return Stream.concat(
                 known.stream()
-                        .filter(each ->
-                                view.desired().run() && each.host().facts().link() == HostFacts.Link.DOWN)
+                        .filter(each -> view.desired().run() && each.lacksLink())
                         .map(each -> linkDown(view, each)),
                 differences(view, known).stream());
     }

@@ -39,7 +39,7 @@ public final class PackageProblems {
                             .or(() -> rest(each, records, status, wording))
                             .or(() -> blocked(view, wording))
                             .or(() -> awaited(view))
-                            .or(() -> problem(each, wording));
+                            .or(() -> problem(each, view, wording));
                     return Stream.concat(
                             Stream.of(
                                             bound(each, records, wording),
@@ -271,7 +271,11 @@ public final class PackageProblems {
                         "repair its stop and status commands there; until then that node does not start it"));
     }
 
-    private static Optional<Problem> problem(PackageStatus each, Wording wording) {
+    private static Optional<Problem> problem(PackageStatus each, PackageView view, Wording wording) {
+        if (each.state() == PackageState.DEGRADED
+                && view.presences().filter(view::hasLease).anyMatch(Presence::lacksLink)) {
+            return Optional.empty(); // HostProblems reports that
+        }
         String subject = "package " + each.name();
         String explain = wording.name(Remedies.explainPackage(each.name()));
         return switch (each.state()) {
@@ -302,7 +306,15 @@ public final class PackageProblems {
                         subject,
                         "it has a problem: " + each.problem().orElse(""),
                         "see " + explain));
-            case STARTING, RUNNING, HALTING, HALTED -> Optional.empty();
+            case STARTING ->
+                view.lastFailure()
+                        .map(why -> new Problem(
+                                ProblemCode.PACKAGE_FAILED,
+                                Severity.WARNING,
+                                subject,
+                                "it is being started again after a failure: " + why,
+                                "see " + explain));
+            case RUNNING, HALTING, HALTED -> Optional.empty();
         };
     }
 }

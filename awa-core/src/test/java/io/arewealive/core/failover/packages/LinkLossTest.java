@@ -1,12 +1,14 @@
 package io.arewealive.core.failover.packages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.HostFacts.Link;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.status.ProblemCode;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -67,6 +69,18 @@ class LinkLossTest {
         run(30, Link.DOWN, Link.UP, Link.UP);
 
         assertEquals(token, cluster.shown().token());
+    }
+
+    @Test
+    void raisesOneAlarmAtAnyMoment() {
+        for (Link link : List.of(Link.DOWN, Link.UP)) {
+            run(0, link, Link.UNKNOWN, Link.UNKNOWN);
+            for (int tick = 0; tick < 50; tick++) {
+                cluster.tick();
+                assertFalse(cluster.alarms().contains(ProblemCode.PACKAGE_FAILED));
+            }
+            assertEquals(link == Link.DOWN ? List.of(ProblemCode.PACKAGE_LINK_DOWN) : List.of(), cluster.alarms());
+        }
     }
 
     private void run(int seconds, Link... links) {

@@ -26,6 +26,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -209,6 +210,13 @@ final class SimCluster {
     PackageStatus shown() {
         return PackageSection.read(records(), LeadershipView.of(records(), true).leaderships(), view().status())
                 .get(0);
+    }
+
+    List<ProblemCode> alarms() {
+        return PackageProblems.of(List.of(shown()), records(), view().status(), Wording.COMMANDS).stream()
+                .filter(problem -> problem.severity() != Severity.INFO)
+                .map(Problem::code)
+                .toList();
     }
 
     List<String> criticalProblems() {

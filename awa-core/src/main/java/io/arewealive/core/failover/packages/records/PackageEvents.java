@@ -67,7 +67,10 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
         Optional<String> from = before.filter(node -> said.state() == PackageState.RUNNING);
         String message = sentence(name, said.state()) + " on " + said.node()
                 + from.map(node -> ", after " + node).orElse("")
-                + said.problem().map(problem -> ": " + problem).orElse("");
+                + said.problem()
+                        .filter(any -> said.state() != PackageState.STARTING)
+                        .map(problem -> ": " + problem)
+                        .orElse("");
         return new ClusterEventDraft(
                 EventType.PACKAGE,
                 severity(said.state()),

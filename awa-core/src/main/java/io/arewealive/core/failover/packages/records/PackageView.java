@@ -90,6 +90,15 @@ public final class PackageView {
         return PackageRecords.report(name, records);
     }
 
+    /** Returns why the package has failed, if no start has succeeded since. */
+    public Optional<String> lastFailure() {
+        return report().filter(last -> switch (last.state()) {
+                    case FAILING, FAILED, WAITING, STARTING -> true;
+                    case RUNNING, DEGRADED, HALTING, HALTED, BLOCKED -> false;
+                })
+                .flatMap(PackageReport::problem);
+    }
+
     public boolean isInMaintenance() {
         return desired().restAt(now).isPresent();
     }

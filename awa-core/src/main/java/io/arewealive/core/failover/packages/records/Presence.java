@@ -119,6 +119,10 @@ public record Presence(
         return host.id();
     }
 
+    public boolean lacksLink() {
+        return host.facts().link() == HostFacts.Link.DOWN;
+    }
+
     public boolean mayRun() {
         return state.mayRun;
     }

@@ -184,7 +184,7 @@ final class RunRules {
         Optional<String> before = attempt == 0 ? previousNode(step, lease) : reports.before();
         reports.begin(lease.holder().why(), before);
         if (!isKept) {
-            reports.add(step, run, PackageState.STARTING, Optional.empty());
+            reports.add(step, run, PackageState.STARTING, step.view().lastFailure());
         }
         call = step.call(number -> new PackageDecision.Start(number, run, attempt, before, isFormerSilent, isKept));
         watch(step, lease);
@@ -232,8 +232,10 @@ final class RunRules {
         }
     }
 
+    /** The presence reports the loss first, so that the status can tell it from a failure. */
     private static CallResult withLink(PackageStep step, CallResult check) {
         return step.local().facts().link() == HostFacts.Link.DOWN
+                        && step.view().own().filter(Presence::lacksLink).isPresent()
                         && !step.view().isInMaintenance()
                 ? CallResult.impaired("the network interface of its address has no link")
                 : check;

@@ -1,0 +1,45 @@
+package io.arewealive.core.failover.packages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.arewealive.failover.PackageChange;
+import io.arewealive.failover.PackageStatus.PackageState;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("R16")
+class FailingStartTest {
+    private final SimCluster cluster = new SimCluster(1, SimCluster.Fence.NONE);
+
+    @Test
+    void staysAnAlarmUntilAStartHasSucceeded() {
+        cluster.hosts.forEach(host -> host.behaviors.put(SimHost.Word.START, SimHost.Behavior.HANG));
+        cluster.define(Map.of("start_timeout", "20", "restarts", "1"));
+        cluster.run(30);
+        for (int tick = 0; tick < 700; tick++) {
+            cluster.tick();
+            assertNotEquals(List.of(), cluster.alarms(), cluster.shown()::toString);
+        }
+
+        cluster.hosts.forEach(host -> host.behaviors.clear());
+        cluster.run(60);
+        assertEquals(List.of(), cluster.alarms());
+    }
+
+    @Test
+    void startOfAPlannedMoveIsSilent() {
+        cluster.define(Map.of("start_timeout", "20", "preferred_owner", "n1"));
+        cluster.run(30);
+        cluster.change(PackageChange.move(SimCluster.NAME, "n2"));
+        for (int tick = 0; tick < 150; tick++) {
+            cluster.tick();
+            if (cluster.shown().state() == PackageState.STARTING) {
+                assertEquals(List.of(), cluster.alarms());
+            }
+        }
+        assertEquals(List.of(cluster.hosts.get(1)), cluster.running());
+    }
+}
