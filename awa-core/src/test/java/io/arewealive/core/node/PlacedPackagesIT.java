@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.core.failover.packages.records.Definitions;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
-import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PlacementConstraints;
 import io.arewealive.core.network.ChannelOptions.Transport;
@@ -234,7 +234,7 @@ class PlacedPackagesIT {
         write(
                 awa,
                 PackageRecords.DEFINITIONS.key(name),
-                PackageRecords.DEFINITIONS.write(PackageDefinition.DEFAULT.placed(constraints)));
+                PackageRecords.DEFINITIONS.write(Definitions.placed(constraints)));
     }
 
     private static void write(Awa awa, String key, KvValue value) {

@@ -166,6 +166,25 @@ class FloatingAddressIT {
         assertTrue(network.hasAddress(1, "10.78.0.51"));
     }
 
+    @Test
+    void movesAddressAwayFromANodeThatCannotReachTheGateway() throws Exception {
+        network.addAddress(CLIENT, "10.78.0.254/24");
+        for (int host : List.of(1, 3)) {
+            network.addAddress(host, "10.78.0." + host + "/24");
+        }
+        startServers("default");
+        assertEquals(
+                0,
+                awa(1, "package", "address", "web", ADDRESS, "--nodes", "n1,n2,n3", "--ping-address", "10.78.0.254")
+                        .code());
+        await().atMost(Box.LONGEST).until(() -> network.hasAddress(1, ADDRESS));
+
+        network.removeAddress(1, "10.78.0.1", 24);
+
+        await().atMost(Box.LONGEST).until(() -> network.hasAddress(3, ADDRESS));
+        assertTrue(awa(3, "status").out().contains("10.78.0.254 does not answer"));
+    }
+
     /** The servers have no IPv6 address in that network, so the command names the interface. */
     @Test
     void movesIpv6Address() throws Exception {

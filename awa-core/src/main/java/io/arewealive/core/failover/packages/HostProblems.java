@@ -39,7 +39,7 @@ final class HostProblems {
                 ProblemCode.PACKAGE_LINK_DOWN,
                 isInMaintenance ? Severity.INFO : usual,
                 "package " + view.name(),
-                "the network interface for its address has no link on " + view.nameOf(presence)
+                view.definition().describeLinkLoss() + " on " + view.nameOf(presence)
                         + (presence.mayRun() ? ", where it runs, so clients cannot reach it" : ""),
                 "check the cable and the port of the switch");
     }

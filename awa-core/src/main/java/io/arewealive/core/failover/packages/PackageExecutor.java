@@ -37,6 +37,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     private final KeptRun kept;
     private final SerialCalls calls;
     private final SerialCalls fences;
+    private final PingMonitor pings;
     private final LinkMonitor links = new LinkMonitor();
 
     /** Results from other threads, one for each call and write. */
@@ -60,6 +61,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         String suffix = context.threads().node() + "-" + name;
         this.calls = new SerialCalls(context.threads(), "awa-package-" + suffix);
         this.fences = new SerialCalls(context.threads(), "awa-fence-" + suffix);
+        this.pings = new PingMonitor(new SerialCalls(context.threads(), "awa-ping-" + suffix));
     }
 
     /** Evaluates the rules, and begins to execute their decisions. */
@@ -95,9 +97,14 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         List<ServiceAddress> addresses = definition.ignoresLink()
                 ? List.of()
                 : run().map(PackageRun::definition).orElse(definition).addresses();
+        long nanos = context.node().nanos().getAsLong();
+        HostFacts.Link link = links.read(addresses, nanos);
         return new HostFacts(
                 resources().stream().map(Resource::agent).collect(Collectors.joining(", ")),
-                links.read(addresses, context.node().nanos().getAsLong()),
+                definition
+                        .ping()
+                        .map(ping -> pings.read(ping.address(), link, nanos))
+                        .orElse(link),
                 true);
     }
 
@@ -268,5 +275,6 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         candidacy.filter(any -> !machine.hasRun()).ifPresent(PackageCandidacy::settle);
         calls.close();
         fences.close();
+        pings.close();
     }
 }

@@ -151,6 +151,12 @@ public final class PackageGroup extends Group {
                 description = "Do not move the package when its network interface loses the link.")
         private boolean ignoresLink;
 
+        @Option(
+                names = "--ping-address",
+                paramLabel = "IP",
+                description = "Move the package away from a node that cannot reach this address, such as the gateway.")
+        private Optional<String> ping = Optional.empty();
+
         AddressCommand(Shell shell) {
             super(shell);
         }
@@ -164,6 +170,7 @@ public final class PackageGroup extends Group {
                 device.ifPresent(each -> variables.put("netdev" + suffix, each));
             }
             variables.put(Packages.NODES, String.join(",", nodes));
+            ping.ifPresent(each -> variables.put(PackageVariables.PING, each));
             if (ignoresLink) {
                 variables.put(PackageVariables.IGNORE_LINK, "yes");
             }

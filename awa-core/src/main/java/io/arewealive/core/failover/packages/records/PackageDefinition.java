@@ -1,7 +1,9 @@
 package io.arewealive.core.failover.packages.records;
 
+import io.arewealive.core.base.values.IpPrefix;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The definition of a package, which applies to all nodes.
@@ -23,6 +25,7 @@ import java.util.List;
  * @param watchdog whether a host resets itself if it does not stop the package in time
  * @param agentsFirst whether the watchdog is only the last resort after the fence agents
  * @param ignoresLink whether the package stays on a node whose network interface for an address has no link
+ * @param ping an address that a node must reach for its link to count as working
  */
 public record PackageDefinition(
         Duration start,
@@ -40,7 +43,8 @@ public record PackageDefinition(
         boolean fences,
         boolean watchdog,
         boolean agentsFirst,
-        boolean ignoresLink) {
+        boolean ignoresLink,
+        Optional<IpPrefix> ping) {
 
     /** The defaults for control scripts. */
     public static final PackageDefinition DEFAULT = new PackageDefinition(
@@ -59,7 +63,8 @@ public record PackageDefinition(
             false,
             false,
             false,
-            false);
+            false,
+            Optional.empty());
 
     private static final int PREFERRED = 1_000;
 
@@ -75,74 +80,17 @@ public record PackageDefinition(
         nodes = List.copyOf(nodes);
     }
 
-    /** Returns a copy with these preferred nodes. */
-    public PackageDefinition preferring(List<String> nodes) {
-        return new PackageDefinition(
-                start,
-                stop,
-                status,
-                pace,
-                nodes,
-                failback,
-                restarts,
-                addresses,
-                scripted,
-                this.nodes,
-                constraints,
-                freezes,
-                fences,
-                watchdog,
-                agentsFirst,
-                ignoresLink);
-    }
-
-    PackageDefinition ignoringLink(boolean ignores) {
-        return new PackageDefinition(
-                start,
-                stop,
-                status,
-                pace,
-                prefer,
-                failback,
-                restarts,
-                addresses,
-                scripted,
-                nodes,
-                constraints,
-                freezes,
-                fences,
-                watchdog,
-                agentsFirst,
-                ignores);
-    }
-
-    /** Returns a copy with these relations to other packages. */
-    public PackageDefinition placed(PlacementConstraints how) {
-        return new PackageDefinition(
-                start,
-                stop,
-                status,
-                pace,
-                prefer,
-                failback,
-                restarts,
-                addresses,
-                scripted,
-                nodes,
-                how,
-                freezes,
-                fences,
-                watchdog,
-                agentsFirst,
-                ignoresLink);
-    }
-
     /**
      * Returns the definition of a package that consists only of addresses.
      *
      * @param nodes the names of the nodes that may run it, in order of preference; empty for all that can
      */
-    public static PackageDefinition of(List<ServiceAddress> addresses, List<String> nodes) {
+    public static PackageDefinition of(
+            List<ServiceAddress> addresses,
+            List<String> nodes,
+            PlacementConstraints constraints,
+            boolean ignoresLink,
+            Optional<IpPrefix> ping) {
         return new PackageDefinition(
                 SECOND,
                 Duration.ZERO,
@@ -154,12 +102,13 @@ public record PackageDefinition(
                 addresses,
                 false,
                 nodes,
-                PlacementConstraints.NONE,
+                constraints,
                 false,
                 false,
                 false,
                 false,
-                false);
+                ignoresLink,
+                ping);
     }
 
     /**
@@ -179,5 +128,11 @@ public record PackageDefinition(
     public int priorityOf(String node) {
         int place = prefer.indexOf(node);
         return place < 0 ? 0 : PREFERRED - place;
+    }
+
+    /** Says what it means that a node reports its link as down. */
+    public String describeLinkLoss() {
+        return ping.map(each -> each.ip() + " does not answer, or ").orElse("")
+                + "the network interface for its address has no link";
     }
 }

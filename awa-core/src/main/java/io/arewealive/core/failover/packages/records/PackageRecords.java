@@ -47,7 +47,9 @@ public final class PackageRecords {
                             .put("fence", definition.fences())
                             .putIfSet("watchdog", definition.watchdog())
                             .putIfSet("agentsFirst", definition.agentsFirst())
-                            .putIfSet("ignoreLink", definition.ignoresLink()),
+                            .putIfSet("ignoreLink", definition.ignoresLink())
+                            .putIfSet(
+                                    "ping", definition.ping().map(IpPrefix::ip).orElse("")),
                     PackageRecords::definition)
             .named("plan");
 
@@ -117,7 +119,8 @@ public final class PackageRecords {
                 fields.flag("fence", false),
                 fields.flag("watchdog", false),
                 fields.flag("agentsFirst", false),
-                fields.flag("ignoreLink", false));
+                fields.flag("ignoreLink", false),
+                fields.findText("ping").map(IpPrefix::parse));
     }
 
     private static Map<String, Instant> bans(RecordFields fields) {

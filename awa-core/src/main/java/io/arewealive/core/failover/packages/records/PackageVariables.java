@@ -33,6 +33,9 @@ public final class PackageVariables {
     /** The variable that switches the monitoring of links off. */
     public static final String IGNORE_LINK = "ignore_link";
 
+    /** The variable with an address that must answer, such as the gateway. */
+    public static final String PING = "ping_address";
+
     /** The highest time limit. */
     public static final int MAX_SECONDS = 3_600;
 
@@ -94,7 +97,18 @@ public final class PackageVariables {
                 flag(FENCE, false),
                 watchdog(isFallback),
                 isFallback,
-                ignoresLink());
+                ignoresLink(),
+                ping());
+    }
+
+    private Optional<IpPrefix> ping() {
+        return find(PING).map(value -> {
+            try {
+                return IpPrefix.parse(value);
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(PING + "=" + value + "; it must be one IP address", e);
+            }
+        });
     }
 
     private boolean ignoresLink() {
@@ -126,9 +140,7 @@ public final class PackageVariables {
         if (addresses.isEmpty()) {
             throw new IllegalArgumentException("a package without a control script needs an address in ip");
         }
-        return PackageDefinition.of(addresses, words(Packages.NODES))
-                .placed(constraints())
-                .ignoringLink(ignoresLink());
+        return PackageDefinition.of(addresses, words(Packages.NODES), constraints(), ignoresLink(), ping());
     }
 
     private PlacementConstraints constraints() {

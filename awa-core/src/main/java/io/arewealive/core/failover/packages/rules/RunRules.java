@@ -237,7 +237,7 @@ final class RunRules {
         return step.local().facts().link() == HostFacts.Link.DOWN
                         && step.view().own().filter(Presence::lacksLink).isPresent()
                         && !step.view().isInMaintenance()
-                ? CallResult.impaired("the network interface of its address has no link")
+                ? CallResult.impaired(step.view().definition().describeLinkLoss())
                 : check;
     }
 

@@ -22,7 +22,10 @@ class PackageRecordsTest {
                 List.of(
                         new ServiceAddress(IpPrefix.parse("10.0.0.50/24"), Optional.of("eth0")),
                         new ServiceAddress(IpPrefix.parse("fd00::50/64"), Optional.empty())),
-                List.of("a", "b"));
+                List.of("a", "b"),
+                PlacementConstraints.NONE,
+                true,
+                Optional.of(IpPrefix.parse("127.0.0.254")));
 
         assertEquals(
                 Optional.of(definition),

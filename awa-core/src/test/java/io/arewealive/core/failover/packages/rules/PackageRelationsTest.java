@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.base.values.IpPrefix;
+import io.arewealive.core.failover.packages.records.Definitions;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PlacementConstraints;
 import io.arewealive.core.failover.packages.records.ServiceAddress;
@@ -84,7 +85,12 @@ class PackageRelationsTest {
     void reportsGroupWithoutCommonNode() {
         definitions.put(
                 "a",
-                definitionOn("a", "db-1", "db-2").placed(new PlacementConstraints(List.of(), List.of("b"), List.of())));
+                PackageDefinition.of(
+                        List.of(),
+                        List.of("db-1", "db-2"),
+                        new PlacementConstraints(List.of(), List.of("b"), List.of()),
+                        false,
+                        Optional.empty()));
         definitions.put("b", definitionOn("b", "db-3"));
 
         assertEquals(
@@ -125,12 +131,15 @@ class PackageRelationsTest {
     }
 
     private void define(String name, List<String> before, List<String> together, List<String> apart) {
-        definitions.put(name, PackageDefinition.DEFAULT.placed(new PlacementConstraints(before, together, apart)));
+        definitions.put(name, Definitions.placed(new PlacementConstraints(before, together, apart)));
     }
 
     private static PackageDefinition definitionOn(String name, String... nodes) {
         return PackageDefinition.of(
                 List.of(new ServiceAddress(IpPrefix.parse("10.0.0." + (int) name.charAt(0)), Optional.empty())),
-                List.of(nodes));
+                List.of(nodes),
+                PlacementConstraints.NONE,
+                false,
+                Optional.empty());
     }
 }

@@ -7,9 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
+import io.arewealive.core.failover.packages.records.Definitions;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
-import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.failover.packages.records.PlacementConstraints;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.kv.KvValue;
@@ -128,7 +129,7 @@ class PackageRulesTest {
     @Test
     void failsBackToPreferredNodeOnlyIfConfigured() {
         cluster.holders.put("db", "db-1");
-        cluster.definitions.put("db", PackageDefinition.DEFAULT.preferring(List.of("db-2")));
+        cluster.definitions.put("db", PackageVariables.definitionOf(Map.of("preferred_owner", "db-2")));
         assertTrue(rules().findMove("db").isEmpty());
 
         cluster.definitions.put(
@@ -159,7 +160,7 @@ class PackageRulesTest {
     }
 
     private void define(String name, PlacementConstraints constraints) {
-        cluster.definitions.put(name, PackageDefinition.DEFAULT.placed(constraints));
+        cluster.definitions.put(name, Definitions.placed(constraints));
     }
 
     private boolean isCandidate(String name) {
