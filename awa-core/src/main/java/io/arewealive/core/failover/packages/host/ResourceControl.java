@@ -124,7 +124,7 @@ record ResourceControl(
                     case $code:$? in *:7) ;; 0:0|0:8|0:19[01]) exit 1 ;; 0:*) ;; *:[2-6]|*:12[67]) [ -e %s ] || exit 1 ;; *) exit 1 ;; esac;\s""".formatted(
                     ShellText.quoted(STOPPING + resource.label()),
                     stopTime(index)
-                            + limited(resource, ResourceAction.STOP, "env " + Resource.LIMIT_VARIABLE + "=$told "),
+                            + limited(resource, ResourceAction.STOP, "env " + Resource.LIMIT_VARIABLE + "=$millis "),
                     limited(resource, ResourceAction.MONITOR, ""),
                     ShellText.quoted(run.unstarted(index).toString())));
         }
@@ -139,8 +139,8 @@ record ResourceControl(
     }
 
     /**
-     * Returns the commands that set {@code told} to the milliseconds for the stop of a resource. Agents become forceful shortly before their
-     * end. So each is told the time that is left, less a reserve for those that stop after it, but at least an equal share.
+     * Returns the commands that set {@code millis} to the milliseconds for the stop of a resource. Agents become forceful shortly before their
+     * end. So each gets the time that is left, less a reserve for those that stop after it, but at least an equal share.
      */
     private String stopTime(int index) {
         long reserve = resources().stream()
@@ -151,9 +151,9 @@ record ResourceControl(
                 .sum();
         return CLOCK
                 + """
-        told=$((end - now - %s)); \
-        for least in $(((end - now) / %s)) %s; do told=$((told < least ? least : told)); done; \
-        told=$((told > %4$s ? %4$s : told));\s""".formatted(
+        millis=$((end - now - %s)); \
+        for least in $(((end - now) / %s)) %s; do millis=$((millis < least ? least : millis)); done; \
+        millis=$((millis > %4$s ? %4$s : millis));\s""".formatted(
                                 reserve,
                                 index + 1,
                                 SHORTEST_STOP.toMillis(),
