@@ -63,6 +63,8 @@ public record ControlFile(
 
     private static final List<String> LINES = List.of("start", "stop", "status", FENCE);
 
+    private static final Pattern NETWORK_CHECK =
+            Pattern.compile("(\\S*/)?(curl|wget|nc|ping|pg_isready|psql|mysqladmin|redis-cli) (?!.*(&&|;)).*");
     private static final Pattern QUOTED = Pattern.compile("([\"'])([^\"']* [^\"']*)\\1");
     private static final Pattern BACKSLASH = Pattern.compile("\\\\(.)", Pattern.DOTALL);
 
@@ -132,9 +134,22 @@ public record ControlFile(
                     + flag + "\", write stop=rm -f " + flag + ", and begin status= with \"test -e " + flag
                     + " || exit 3;\"");
         }
+        if (asksOnlyItsAddress(all)) {
+            notices.add(
+                    file
+                            + " has a status= that asks the address of the package, so it also passes on a standby and blocks the package; ask 127.0.0.1 instead");
+        }
         repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and " + name + "="
                 + all.get(name) + " applies; keep one line"));
         return new ControlFile(all, doubts(file, all, parse(file, text, new TreeSet<>())), notices, resources);
+    }
+
+    private static boolean asksOnlyItsAddress(Map<String, String> all) {
+        String status = all.getOrDefault("status", "");
+        List<String> words = List.of(status.split("[^\\w.]+"));
+        return NETWORK_CHECK.matcher(status).matches()
+                && all.entrySet().stream()
+                        .anyMatch(each -> each.getKey().matches("ip(_\\d+)?") && words.contains(each.getValue()));
     }
 
     private static List<Resource> resources(

@@ -116,4 +116,23 @@ class ControlFileTest {
 
         assertTrue(String.valueOf(refused.getMessage()).endsWith("save the file in UTF-8"), refused::toString);
     }
+
+    @Test
+    void warnsOfAStatusThatOnlyAsksTheFloatingAddress() throws IOException {
+        String file = "start=a\nstop=b\nip_1=127.0.0.5\nstatus=";
+        for (String status : List.of("curl -f http://127.0.0.5/", "/usr/bin/pg_isready -h 127.0.0.5 || exit 1")) {
+            assertTrue(warningsOf(file + status).contains("also passes on a standby"), status);
+        }
+        for (String status : List.of(
+                "curl -f http://127.0.0.51/", "ip address | grep 127.0.0.5", "ping -c1 127.0.0.5 && test -e flag")) {
+            assertEquals("", warningsOf(file + status));
+        }
+    }
+
+    private String warningsOf(String text) throws IOException {
+        return String.join(
+                "",
+                ControlFile.read(Files.writeString(directory.resolve("web.properties"), text))
+                        .warnings());
+    }
 }
