@@ -92,6 +92,7 @@ read -r _ <&7 # the test of the device has disarmed it
 began=$SECONDS
 shut_down db-1
 echo "down after $((SECONDS - began)) s"
+((SECONDS - began < 80)) || fail 'the shutdown has waited for a time limit of systemd'
 echo >&7
 read -r fed <&7
 [[ $fed = .* && $fed != *V* ]] || fail "the watchdog has received: $fed"

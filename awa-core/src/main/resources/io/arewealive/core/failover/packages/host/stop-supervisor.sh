@@ -150,6 +150,7 @@ end() { # [gone]: stops all packages, and sends the proof only if all are stoppe
       *) tell_failure "$token" ;;
     esac
   done
+  trap 'exit 1' TERM # failures have been sent, and a shutdown of the host would wait 90 s for the retries
   tries=0
   until all_stopped; do # an operator may resolve the cause; a node that is running, or is started again, retries this itself
     [ -n "${1-}" ] || exit 1
