@@ -290,10 +290,10 @@ class TrapIT {
                 SnmpConstants.usmStatsDecryptionErrors,
                 SnmpConstants.usmStatsUnsupportedSecLevels,
                 SnmpConstants.sysUpTime);
-        List<Liar> liars = new ArrayList<>();
+        List<FaultyReceiver> liars = new ArrayList<>();
         try (var lines = new LogLines()) {
             for (OID report : reports) {
-                var liar = new Liar(report);
+                var liar = new FaultyReceiver(report);
                 awa.with("awa.snmp.trap.liar" + liars.size() + ".target", "127.0.0.1:" + liar.port());
                 liars.add(liar);
             }
@@ -303,14 +303,14 @@ class TrapIT {
                         .atMost(TIMEOUT)
                         .until(() -> liars.stream().anyMatch(liar -> liar.received() > MANY)
                                 || lines.with("WARN", "receiver liar").size() == liars.size());
-                List<Integer> counts = liars.stream().map(Liar::received).toList();
+                List<Integer> counts = liars.stream().map(FaultyReceiver::received).toList();
                 assertTrue(
                         counts.stream().allMatch(count -> count <= ATTEMPTS * MAX_DATAGRAMS),
                         () -> counts + " datagrams in three attempts");
                 assertTrue(Collections.min(counts) >= ATTEMPTS, counts::toString);
             }
         } finally {
-            liars.forEach(Liar::close);
+            liars.forEach(FaultyReceiver::close);
         }
     }
 

@@ -88,7 +88,7 @@ public final class StatusClient {
     }
 
     private String withSetting(String reason) {
-        return RefusalCause.of(reason) == RefusalCause.KEYS && !reason.contains("awa.security.keystore")
+        return RefusalCause.of(reason) == RefusalCause.KEYS 
                 ? reason + "; awa.security.keystore sets the keys that are used on this side"
                 : reason;
     }

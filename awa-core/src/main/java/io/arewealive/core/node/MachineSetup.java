@@ -56,7 +56,7 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, R
                 remedyStyle,
                 data.identity().starts(),
                 config.start().join().stream().map(HostPort::toString).toList(),
-                new NodeSetup.Arrival(
+                new NodeSetup.JoinOptions(
                         config.start().replace(),
                         bootstrapMembers(data),
                         config.start().first() ? Optional.of(firstWait()) : Optional.empty(),

@@ -276,7 +276,7 @@ final class NodeAssembly {
         Optional<TieBreakerCaller> tieBreaker = storage.tieBreaker()
                 .map(place -> closeSequence.add(new TieBreakerCaller(
                         threads, place, new TieBreakerMemory(data), mailbox, config::masked, System::nanoTime)));
-        tieBreaker.ifPresent(given -> machine.withWitness());
+        tieBreaker.ifPresent(given -> machine.withTieBreaker());
         Optional<DiscoveryCaller> discovery = storage.discoveryTable().map(table -> openDiscovery(table, data));
 
         knownNodesWriter = data.path()

@@ -15,7 +15,7 @@ public final class Catalogue {
 
     private static final List<KeySpec<?>> ALL = Stream.of(
                     Keys.all(),
-                    DiscoverySettings.all(),
+                    DiscoveryKeys.all(),
                     ExtensionKeys.all(),
                     BackupKeys.all(),
                     ExecKeys.all(),

@@ -29,69 +29,15 @@ public record DiscoverySettings(
     /** A node stops after half of the timeout, and its leases must end well within the other half. */
     private static final int MIN_LEASES_PER_TIMEOUT = 3;
 
-    private static final KeySpec<Method> METHOD = KeySpec.of(
-                    "awa.discovery",
-                    ValueTypes.choice(Method.class),
-                    "How nodes find each other: at the addresses in awa.join, or through the database of the host application.")
-            .defaultsTo("addresses");
-    private static final KeySpec<KeySource> KEYS = KeySpec.of(
-                    "awa.discovery.keys",
-                    ValueTypes.choice(KeySource.class),
-                    "Where the cluster's keys are: in awa.security.keystore, or in the database, so that anyone who can read it may join.")
-            .defaultsTo("keystore");
-    private static final KeySpec<QuorumSetting> QUORUM = KeySpec.of(
-                    "awa.discovery.quorum",
-                    ValueTypes.choice(QuorumSetting.class),
-                    "What work needs: the database and any instance; the database and a voter, or all voters (mixed); or a majority of the instances.")
-            .defaultsTo("mixed");
-    private static final KeySpec<Boolean> CREATE_TABLE = KeySpec.of(
-                    "awa.discovery.create-table",
-                    ValueTypes.flag(),
-                    "Whether AWA creates the table awa_discovery if it is missing.")
-            .defaultsTo("true");
-    private static final KeySpec<Boolean> RECOVER = KeySpec.of(
-                    "awa.discovery.recover",
-                    ValueTypes.flag(),
-                    "Whether the remaining nodes continue when the quorum is permanently lost, which can lose acknowledged writes.")
-            .defaultsTo("false");
-    private static final KeySpec<Duration> TIMEOUT = KeySpec.of(
-                    "awa.discovery.timeout",
-                    ValueTypes.duration("6s", "1h"),
-                    "How long a node must be silent in the database and on the network before it counts as gone; at least three leases are used.")
-            .defaultsTo("15s");
-    private static final KeySpec<Boolean> OWN_CONNECTION = KeySpec.of(
-                    HostConnections.SETTING,
-                    ValueTypes.flag(),
-                    "Whether AWA opens one connection beside a HikariCP pool for discovery and tie-breaker, instead of waiting for the pool.")
-            .defaultsTo("true");
-    private static final KeySpec<Integer> EXPECTED = KeySpec.of(
-            "awa.expected-instances",
-            ValueTypes.count(2, 100),
-            "Number of nodes found through awa.join that bootstrap a new cluster together.");
-
-    enum Method {
-        ADDRESSES,
-        DATABASE
-    }
-
-    enum KeySource {
-        KEYSTORE,
-        DATABASE
-    }
-
-    static List<KeySpec<?>> all() {
-        return List.of(METHOD, KEYS, QUORUM, CREATE_TABLE, RECOVER, TIMEOUT, OWN_CONNECTION, EXPECTED);
-    }
-
     static DiscoverySettings of(SettingValues values, Duration lease) {
         return new DiscoverySettings(
-                values.get(METHOD) == Method.DATABASE,
-                values.get(KEYS) == KeySource.DATABASE,
-                values.get(QUORUM),
-                values.get(CREATE_TABLE),
-                values.get(RECOVER),
-                Collections.max(List.of(values.get(TIMEOUT), lease.multipliedBy(MIN_LEASES_PER_TIMEOUT))),
-                values.find(EXPECTED));
+                values.get(DiscoveryKeys.METHOD) == DiscoveryKeys.Method.DATABASE,
+                values.get(DiscoveryKeys.KEYS) == DiscoveryKeys.KeySource.DATABASE,
+                values.get(DiscoveryKeys.QUORUM),
+                values.get(DiscoveryKeys.CREATE_TABLE),
+                values.get(DiscoveryKeys.RECOVER),
+                Collections.max(List.of(values.get(DiscoveryKeys.TIMEOUT), lease.multipliedBy(MIN_LEASES_PER_TIMEOUT))),
+                values.find(DiscoveryKeys.EXPECTED));
     }
 
     /** Reports each setting that contradicts another one. */
@@ -101,31 +47,31 @@ public record DiscoverySettings(
             Predicate<String> hasDataSource,
             BiConsumer<KeySpec<?>, String> errors) {
         boolean bootstrapsOtherwise = start.first() || start.bootstrap() == Bootstrap.SEEDS;
-        if (database && !hasDataSource.test(METHOD.name())) {
+        if (database && !hasDataSource.test(DiscoveryKeys.METHOD.name())) {
             errors.accept(
-                    METHOD,
+                    DiscoveryKeys.METHOD,
                     "\"database\" requires the DataSource of a Java service; call builder.database(dataSource), or remove the setting");
         }
         if (database && (bootstrapsOtherwise || expectedInstances.isPresent())) {
             errors.accept(
-                    METHOD,
+                    DiscoveryKeys.METHOD,
                     "the database decides which node bootstraps the cluster; remove awa.first, awa.bootstrap and awa.expected-instances");
         }
         if (!database && (keysInDatabase || recover)) {
             errors.accept(
-                    recover ? RECOVER : KEYS,
+                    recover ? DiscoveryKeys.RECOVER : DiscoveryKeys.KEYS,
                     "this requires a database; call builder.database(dataSource), or remove the setting");
         }
         if (keysInDatabase && security.keystore().isPresent()) {
             errors.accept(
-                    KEYS,
+                    DiscoveryKeys.KEYS,
                     "the keys cannot be both in the database and in awa.security.keystore; remove one of the two settings");
         }
         if (!database
                 && expectedInstances.isPresent()
                 && (bootstrapsOtherwise || start.join().isEmpty())) {
             errors.accept(
-                    EXPECTED,
+                    DiscoveryKeys.EXPECTED,
                     "this requires awa.join with a name that resolves to all instances, and neither awa.first nor awa.bootstrap");
         }
     }

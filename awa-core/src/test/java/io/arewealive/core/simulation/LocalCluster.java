@@ -199,8 +199,8 @@ public final class LocalCluster {
                 100);
     }
 
-    private NodeSetup.Arrival arrival(SimHost host) {
-        return new NodeSetup.Arrival(
+    private NodeSetup.JoinOptions joinOptions(SimHost host) {
+        return new NodeSetup.JoinOptions(
                 host.replace,
                 bootstrapMembers.isEmpty()
                         ? Optional.empty()
@@ -335,7 +335,7 @@ public final class LocalCluster {
         }
         host.stored.replaceBy(recovered);
         var machine = new NodeMachine(setup(host), host.clusterId, recovered, random, now(host)).inEpoch(host.epoch);
-        host.machine = Optional.of(witness.isPresent() ? machine.withWitness() : machine);
+        host.machine = Optional.of(witness.isPresent() ? machine.withTieBreaker() : machine);
         host.published = Optional.empty();
         host.nextStepNanos = nanos;
         host.frozen = false;
@@ -356,7 +356,7 @@ public final class LocalCluster {
                         RemedyStyle.COMMANDS,
                         host.starts,
                         database.isPresent() ? List.of() : List.of("127.0.0.1:7801"),
-                        arrival(host),
+                        joinOptions(host),
                         Map.of(),
                         snapshots,
                         host.storeCapacity,

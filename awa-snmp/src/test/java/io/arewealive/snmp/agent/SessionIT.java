@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.arewealive.snmp.Liar;
+import io.arewealive.snmp.FaultyReceiver;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -35,7 +35,7 @@ class SessionIT {
 
     @Test
     void limitsDatagramsAndMemoryPerAttempt() throws Exception {
-        try (var liar = new Liar(SnmpConstants.usmStatsUnknownUserNames);
+        try (var liar = new FaultyReceiver(SnmpConstants.usmStatsUnknownUserNames);
                 var session = session("127.0.0.1")) {
             for (int i = 0; i < ATTEMPTS; i++) {
                 var pdu = new ScopedPDU();

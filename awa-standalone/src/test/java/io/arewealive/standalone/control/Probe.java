@@ -14,7 +14,7 @@ public interface Probe {
     /** Only returns information. */
     String answer();
 
-    /** Acts. */
+    /** LeaderActions. */
     String act();
 
     /** The implementation. */

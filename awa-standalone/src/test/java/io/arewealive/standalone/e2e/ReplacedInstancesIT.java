@@ -77,7 +77,7 @@ class ReplacedInstancesIT {
             service.awaitRuns(startsFirst ? RUNS_PER_REPLACEMENT / 2 : RUNS_PER_REPLACEMENT);
         }
 
-        Acts acts = verify(service);
+        LeaderActions acts = verify(service);
         System.out.println("longest time without a leader: " + acts.longestVacancy());
         assertTrue(acts.longestVacancy().compareTo(Duration.ofSeconds(2)) <= 0, acts.longestVacancy()::toString);
         assertNoWriteLost(acts);
@@ -199,12 +199,12 @@ class ReplacedInstancesIT {
         }
     }
 
-    private static void assertNoWriteLost(Acts acts) {
+    private static void assertNoWriteLost(LeaderActions acts) {
         assertTrue(acts.counted().size() > 100);
         assertEquals(acts.counted().size(), Set.copyOf(acts.counted()).size(), "an acknowledged write was lost");
     }
 
-    private static Acts verify(Service service) {
+    private static LeaderActions verify(Service service) {
         service.awaitRedundancy();
         service.awaitLeader();
         service.awaitRuns(2);

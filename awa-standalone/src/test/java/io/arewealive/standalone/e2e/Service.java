@@ -35,7 +35,7 @@ final class Service implements AutoCloseable {
     private final Environment environment;
     private final List<String> settings;
     private final Map<Integer, Process> processes = new HashMap<>();
-    private final Acts acts = new Acts();
+    private final LeaderActions acts = new LeaderActions();
     private long position;
 
     /**
@@ -205,7 +205,7 @@ final class Service implements AutoCloseable {
     }
 
     /** Everything that the instances have recorded so far. */
-    Acts acts() {
+    LeaderActions acts() {
         if (Files.exists(actsFile)) {
             try (var file = new RandomAccessFile(actsFile.toFile(), "r")) {
                 byte[] more = new byte[(int) (file.length() - position)];
@@ -233,7 +233,7 @@ final class Service implements AutoCloseable {
     /** Waits until all instances report that any one of them may be lost. */
     void awaitRedundancy() {
         await("any instance may be lost").atMost(Box.LONGEST).untilAsserted(() -> {
-            Acts now = acts();
+            LeaderActions now = acts();
             List<Integer> notReady = numbers().stream()
                     .filter(number -> !now.toleratesLoss(
                             "web-" + number + "-" + process(number).pid()))

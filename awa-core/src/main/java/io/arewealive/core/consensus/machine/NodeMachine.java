@@ -155,7 +155,7 @@ public final class NodeMachine {
                         ownRowUpdates,
                         databaseUpdates,
                         routing));
-        this.discovery = setup.arrival()
+        this.discovery = setup.joinOptions()
                 .discovery()
                 .map(given -> new DatabaseDiscovery(context, given, replication, this::takeOver, random));
         this.problems = new StatusProblems(
@@ -194,7 +194,7 @@ public final class NodeMachine {
      * Declares that a tie-breaker is configured, which decides which node of a two-node cluster continues without the other. Call before the
      * first step.
      */
-    public NodeMachine withWitness() {
+    public NodeMachine withTieBreaker() {
         context.member().tieBreakerChanged(TieBreakerPlace.AWAY);
         return this;
     }
@@ -202,7 +202,7 @@ public final class NodeMachine {
     /**
      * Processes inputs and returns the resulting effects in order.
      *
-     * @param inputs in the order of their arrival
+     * @param inputs in the order of their joinOptions
      * @param lateNanos how much later than its requested deadline this step runs; 0 if it is on time
      */
     public List<Effect> step(List<Input> inputs, Now now, long lateNanos) {

@@ -65,10 +65,10 @@ final class FollowerProgress {
 
     /** Returns whether the round or commit index has not been sent yet, and records both as sent. */
     boolean updateSent(long newRound, long newCommit) {
-        boolean isNews = newRound > sentRound || newCommit > sentCommit;
+        boolean isChanged = newRound > sentRound || newCommit > sentCommit;
         sentRound = newRound;
         sentCommit = newCommit;
-        return isNews;
+        return isChanged;
     }
 
     /** Returns whether the voter has this entry on disk and was sent a commit index that includes it. */

@@ -148,7 +148,7 @@ public interface Command {
 
         @Override
         public CommandResult apply(CommandContext context) {
-            return context.applyFailureDecision(judging -> judging.apply(context, this));
+            return context.applyFailureDecision(decisions -> decisions.apply(context, this));
         }
     }
 
@@ -248,7 +248,7 @@ public interface Command {
 
         @Override
         public CommandResult apply(CommandContext context) {
-            return context.applyFailureDecision(judging -> judging.alert(context, node));
+            return context.applyFailureDecision(decisions -> decisions.alert(context, node));
         }
     }
 
@@ -261,7 +261,7 @@ public interface Command {
 
         @Override
         public CommandResult apply(CommandContext context) {
-            return context.applyFailureDecision(judging -> judging.steady(context, node));
+            return context.applyFailureDecision(decisions -> decisions.steady(context, node));
         }
     }
 
@@ -278,7 +278,7 @@ public interface Command {
 
         @Override
         public CommandResult apply(CommandContext context) {
-            return context.applyFailureDecision(judging -> judging.recordMonitoring(context, unmonitoredMillis));
+            return context.applyFailureDecision(decisions -> decisions.recordMonitoring(context, unmonitoredMillis));
         }
     }
 
@@ -294,7 +294,7 @@ public interface Command {
 
         @Override
         public CommandResult apply(CommandContext context) {
-            return context.applyFailureDecision(judging -> judging.beginMaintenance(context, this));
+            return context.applyFailureDecision(decisions -> decisions.beginMaintenance(context, this));
         }
     }
 
@@ -307,7 +307,7 @@ public interface Command {
 
         @Override
         public CommandResult apply(CommandContext context) {
-            return context.applyFailureDecision(judging -> judging.endMaintenance(context, node));
+            return context.applyFailureDecision(decisions -> decisions.endMaintenance(context, node));
         }
     }
 
@@ -320,7 +320,7 @@ public interface Command {
 
         @Override
         public CommandResult apply(CommandContext context) {
-            return context.applyFailureDecision(judging -> judging.expireMaintenance(context));
+            return context.applyFailureDecision(decisions -> decisions.expireMaintenance(context));
         }
     }
 

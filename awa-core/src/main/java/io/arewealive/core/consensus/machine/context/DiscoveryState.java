@@ -30,10 +30,10 @@ public final class DiscoveryState {
 
     /** Records the addresses of the other nodes in the table. Returns whether the channel has to learn them. */
     public boolean addressesRead(List<String> read) {
-        boolean isNews = awaitsAddresses || !read.equals(addresses);
+        boolean isChanged = awaitsAddresses || !read.equals(addresses);
         awaitsAddresses = false;
         addresses = read;
-        return isNews;
+        return isChanged;
     }
 
     public void permit(RaftPermission next) {

@@ -245,7 +245,7 @@ public final class MachineContext {
     public boolean willBootstrap() {
         return !member.inCluster()
                 && !member.isExcluded()
-                && setup.arrival().first().isPresent();
+                && setup.joinOptions().first().isPresent();
     }
 
     public NodeId self() {

@@ -24,7 +24,7 @@ import java.util.function.Function;
  * @param remedyStyle how messages name operations
  * @param starts the current start of this node and the previous ones
  * @param join the addresses through which to join
- * @param arrival how a node without a cluster gets one
+ * @param joinOptions how a node without a cluster gets one
  * @param seedSettings cluster-wide settings from this node's own configuration; used only when the cluster is bootstrapped
  * @param snapshots when a snapshot is due
  * @param storeRoom the size of the key-value store that the heap of this process can hold, in bytes
@@ -41,7 +41,7 @@ public record NodeSetup(
         RemedyStyle remedyStyle,
         IncarnationHistory starts,
         List<String> join,
-        Arrival arrival,
+        JoinOptions joinOptions,
         Map<String, String> seedSettings,
         Snapshots snapshots,
         long storeRoom,
@@ -64,7 +64,7 @@ public record NodeSetup(
         return new Platform(
                 Platform.CURRENT.java(),
                 runsPackages ? OptionalLong.of(incarnation()) : OptionalLong.empty(),
-                arrival.discovery().map(DiscoverySetup::quorum));
+                joinOptions.discovery().map(DiscoverySetup::quorum));
     }
 
     /** Returns the command that recovers this node without the other voters. */
@@ -85,13 +85,13 @@ public record NodeSetup(
      * @param first for the node that bootstraps the cluster alone: how long it first waits for contact from an existing cluster; otherwise empty
      * @param discovery present if the nodes find each other through a database
      */
-    public record Arrival(
+    public record JoinOptions(
             boolean replace,
             Optional<BootstrapMembers> bootstrapMembers,
             Optional<FirstWait> first,
             Optional<DiscoverySetup> discovery) {
         /** Joins an existing cluster as a new node. */
-        public static final Arrival PLAIN = new Arrival(false, Optional.empty(), Optional.empty(), Optional.empty());
+        public static final JoinOptions PLAIN = new JoinOptions(false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**
@@ -136,7 +136,7 @@ public record NodeSetup(
                 remedyStyle,
                 starts,
                 join,
-                arrival,
+                joinOptions,
                 seedSettings,
                 snapshots,
                 storeRoom,

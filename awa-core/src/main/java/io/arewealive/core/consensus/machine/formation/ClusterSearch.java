@@ -33,13 +33,13 @@ public final class ClusterSearch implements MachinePart {
             RefusedPeers refusals,
             Supplier<Optional<Problem>> discoveryProblem,
             RandomGenerator random) {
-        NodeSetup.Arrival arrival = context.setup().arrival();
+        NodeSetup.JoinOptions joinOptions = context.setup().joinOptions();
         this.context = context;
         this.joining = new Joining(context, random);
-        this.bootstrap = arrival.bootstrapMembers()
+        this.bootstrap = joinOptions.bootstrapMembers()
                 .filter(members -> !context.member().inCluster())
                 .map(members -> new BootstrapConsensus(context.self(), members, random, context.nanos()));
-        this.firstNode = arrival.first()
+        this.firstNode = joinOptions.first()
                 .filter(wait -> !context.member().inCluster())
                 .map(wait -> new FirstNode(context, wait, random));
         this.status = new JoinStatus(context, joining, bootstrap, refusals, discoveryProblem);

@@ -158,7 +158,7 @@ public final class JoinStatus {
     }
 
     private boolean usesDatabase() {
-        return context.setup().arrival().discovery().isPresent();
+        return context.setup().joinOptions().discovery().isPresent();
     }
 
     /** Returns whether this node hears no other one, in the view or outside it. */

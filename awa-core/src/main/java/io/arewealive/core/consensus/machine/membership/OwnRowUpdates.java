@@ -58,7 +58,7 @@ public final class OwnRowUpdates {
         }
         nextAttemptNanos = context.nanos() + RETRY_NANOS;
         // A recovery can bring back the row that this node has replaced.
-        boolean replaces = row.isEmpty() && context.setup().arrival().replace();
+        boolean replaces = row.isEmpty() && context.setup().joinOptions().replace();
         CommandId id = submissions.newCommandId();
         pendingCommand = Optional.of(id);
         submissions.submit(

@@ -1,5 +1,7 @@
 package io.arewealive.core.failover.packages.rules;
 
+import io.arewealive.status.NodeStatus;
+import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.failover.packages.records.HostGuard;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
@@ -114,8 +116,8 @@ final class TakeoverRules {
         if (presence.mayRun() && step.local().hasReceived(presence.run().stoppedDigest())) {
             return write(step, presence.in(State.STOPPED));
         }
-        boolean isNews = presence.state() != State.STOPPED && presence.state() != State.STOP_FAILED;
-        if (!isNews || !step.local().hasReceived(presence.run().failureDigest())) {
+        boolean isUnrecorded = presence.state() != State.STOPPED && presence.state() != State.STOP_FAILED;
+        if (!isUnrecorded || !step.local().hasReceived(presence.run().failureDigest())) {
             return Optional.empty();
         }
         String why = "it could not be stopped after its server had ended or lost its lease";
@@ -127,15 +129,15 @@ final class TakeoverRules {
     /** Revokes the lease of a process that is gone and does not run the package. That of a frozen package would not expire. */
     private Optional<Proposal> releaseUnusedLease(PackageStep step) {
         PackageView view = step.view();
-        return view.held()
-                .filter(held -> view.presence(held.holder().node())
-                        .filter(each -> !each.mayRun()
-                                && (view.hasLease(each) || each.host().incarnation() != 0))
-                        .isPresent())
-                .filter(held -> isGone(step, held.holder()))
-                .map(held -> new Proposal(new Change(
-                        step.writes().requireUnchanged(held.holder().node()), new KvWrite.Revoke(held.lease()))));
-    }
+        ClusterSnapshot.HeldLease held = view.held().orElse(null);
+if (held == null || !isKnownToBeStopped(view, held.holder().node()) || !isGone(step, held.holder())) {return Optional.empty();}
+return Optional.of(new Proposal(new Change(step.writes().requireUnchanged(held.holder().node()), new KvWrite.Revoke(held.lease()))));
+}
+
+private static boolean isKnownToBeStopped(PackageView view, NodeId node) {
+Presence presence = view.presence(node).orElse(null);
+return presence != null && !presence.mayRun() && (view.hasLease(presence) || presence.host().incarnation() != 0);
+}
 
     private boolean isGone(PackageStep step, LeaderRecord holder) {
         boolean isFormerSelf = holder.node().equals(step.self().id())
@@ -205,24 +207,16 @@ final class TakeoverRules {
             return block(step, presence, delay, PackageSection.UNKNOWN_ON_LOST_NODE);
         }
         // Another machine may have the address now, so this does not replace a fence that is known to exist.
-        boolean isStoppedAtSameAddress = presence.failedFences() == 0
-                && !step.hasRealFence(presence)
-                && step.view()
-                        .namesake(presence)
-                        .filter(row -> row.host().equals(presence.host().address())
-                                && step.view().candidates().contains(row.id()))
-                        .filter(row -> step.hasReported(row.id()))
-                        .flatMap(row -> step.view().presence(row.id()))
-                        .filter(each -> each.state() == State.STOPPED)
-                        .isPresent();
-        return isStoppedAtSameAddress
-                ? write(step, presence.in(State.STOPPED))
-                : block(
-                        step,
-                        presence,
-                        GRACE,
-                        "its node was replaced, and a fence would hit the new node of that name");
-    }
+        if (presence.failedFences() == 0 && !step.hasRealFence(presence) && isStoppedAtSameAddress(step, presence)) {return write(step, presence.in(State.STOPPED));}
+return block(step, presence, GRACE, "its node was replaced, and a fence would hit the new node of that name");
+}
+
+/** Returns whether a new node with the name and address of a lost one has found the package stopped. */
+private static boolean isStoppedAtSameAddress(PackageStep step, Presence lost) {
+PackageView view = step.view();
+NodeStatus successor = view.namesake(lost).orElse(null);
+return successor != null && successor.host().equals(lost.host().address()) && view.candidates().contains(successor.id()) && step.hasReported(successor.id()) && view.presence(successor.id()).map(Presence::state).equals(Optional.of(State.STOPPED));
+}
 
     private static Proposal presume(PackageStep step, Presence next) {
         List<ClusterEventDraft> events =
@@ -253,12 +247,10 @@ final class TakeoverRules {
 
     private Optional<Proposal> fence(PackageStep step, Presence presence, Duration firstDelay) {
         boolean isRetry = presence.failedFences() > 0 && step.view().isLost(presence.node());
-        return fences.turn(step, presence)
-                .filter(turn -> !rejoin.protects(step, presence.node(), turn))
-                .filter(turn ->
-                        hasWaited(step, presence.node(), turn.plus(isRetry ? RunRules.RETRY_DELAY : firstDelay)))
-                .map(any -> fences.proposeFence(step, presence));
-    }
+        Duration turn = fences.turn(step, presence).orElse(null);
+if (turn == null || rejoin.protects(step, presence.node(), turn) || !hasWaited(step, presence.node(), turn.plus(isRetry ? RunRules.RETRY_DELAY : firstDelay))) {return Optional.empty();}
+return Optional.of(fences.proposeFence(step, presence));
+}
 
     private Optional<Proposal> block(PackageStep step, Presence presence, Duration delay, String why) {
         return step.isHolder() && presence.problem().isEmpty() && hasWaited(step, presence.node(), delay)

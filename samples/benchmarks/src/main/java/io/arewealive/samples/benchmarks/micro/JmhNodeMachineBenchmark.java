@@ -136,7 +136,7 @@ public class JmhNodeMachineBenchmark {
                 RemedyStyle.COMMANDS,
                 IncarnationHistory.of(1),
                 List.of(),
-                NodeSetup.Arrival.PLAIN,
+                NodeSetup.JoinOptions.PLAIN,
                 Map.of(),
                 NodeSetup.Snapshots.every(10_000),
                 Long.MAX_VALUE,

@@ -19,7 +19,7 @@ import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.VariableBinding;
 
 /** A receiver that responds to every SNMPv3 message with several copies of a report, and to every discovery with a different engine id. */
-public final class Liar implements AutoCloseable {
+public final class FaultyReceiver implements AutoCloseable {
 
     private static final int LARGEST = 65_507;
     private static final int COPIES = 3;
@@ -30,7 +30,7 @@ public final class Liar implements AutoCloseable {
     private int engines;
 
     /** Creates a receiver that always sends this report. */
-    public Liar(OID report) throws IOException {
+    public FaultyReceiver(OID report) throws IOException {
         this.report = report;
         var thread = new Thread(this::run);
         thread.setDaemon(true);

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
  * process that is suspended after its check acts late when it resumes. That is not a fault of the cluster: a resource that knows the newest
  * fencing token rejects such an act. These acts are counted.
  */
-final class Acts {
+final class LeaderActions {
 
     private static final long MAX_GAP_MILLIS = 400;
 

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Acts detects every violation and nothing else. */
-class ActsTest {
+/** LeaderActions detects every violation and nothing else. */
+class LeaderActionsTest {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    private final Acts acts = new Acts();
+    private final LeaderActions acts = new LeaderActions();
 
     private void add(String... lines) {
         List.of(lines).forEach(acts::add);
