@@ -2,13 +2,13 @@ package io.arewealive.core.node;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.core.failover.context.MajorityClock;
 import io.arewealive.core.failover.jobs.JobEntries;
 import io.arewealive.core.failover.jobs.JobProblems;
 import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.jobs.JobSection;
 import io.arewealive.core.failover.leadership.LeaderTaskProblems;
 import io.arewealive.core.failover.leadership.LeadershipView;
-import io.arewealive.core.failover.leadership.MajorityClock;
 import io.arewealive.core.failover.leadership.VacantLeaderships;
 import io.arewealive.core.failover.packages.ColocatedPackages;
 import io.arewealive.core.failover.packages.PackageProblems;

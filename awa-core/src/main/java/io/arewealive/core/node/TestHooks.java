@@ -1,7 +1,7 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.leadership.NodeFailover;
+import io.arewealive.core.failover.NodeFailover;
 import io.arewealive.core.network.JGroupsChannel;
 import io.arewealive.core.runtime.NodeLoop;
 import io.arewealive.node.NodeId;

@@ -14,7 +14,7 @@ import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Freshness;
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.failover.leadership.SimLocks;
+import io.arewealive.core.failover.lock.SimLocks;
 import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.storage.log.MemoryDisk;
 import io.arewealive.kv.KvChange;

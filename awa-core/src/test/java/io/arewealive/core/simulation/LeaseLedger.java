@@ -7,7 +7,7 @@ import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.machine.NodeMachine;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.leadership.SimLocks;
+import io.arewealive.core.failover.lock.SimLocks;
 import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;

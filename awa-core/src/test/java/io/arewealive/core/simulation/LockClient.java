@@ -3,7 +3,7 @@ package io.arewealive.core.simulation;
 import static io.arewealive.core.simulation.Simulation.MILLI;
 import static io.arewealive.core.simulation.Simulation.SECOND;
 
-import io.arewealive.core.failover.leadership.SimLocks;
+import io.arewealive.core.failover.lock.SimLocks;
 import io.arewealive.failover.ClusterLock;
 import java.time.Duration;
 import java.util.SplittableRandom;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.failover.jobs.JobCommands;
 import io.arewealive.core.failover.jobs.JobEntries;
-import io.arewealive.core.failover.leadership.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipCommands;
 import io.arewealive.core.failover.leadership.LeadershipStates;
-import io.arewealive.core.failover.leadership.SimLocks;
+import io.arewealive.core.failover.lock.SimLocks;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.Decision;
 import io.arewealive.core.failover.rules.LeadershipRules;

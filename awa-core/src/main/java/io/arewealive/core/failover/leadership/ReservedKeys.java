@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.failover.jobs.JobRecords;
+import io.arewealive.core.failover.lock.LockRecords;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import java.util.List;

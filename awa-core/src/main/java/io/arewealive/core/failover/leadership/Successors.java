@@ -37,7 +37,7 @@ public final class Successors {
     }
 
     /** Returns the same, followed by all other nodes that are online: each of them can record the loss of a run. */
-    static List<GuardEndpoint> withJobs(NodeSnapshot snapshot, Map<String, LeadershipState> leaderships) {
+    public static List<GuardEndpoint> withJobs(NodeSnapshot snapshot, Map<String, LeadershipState> leaderships) {
         Stream<GuardEndpoint> others = snapshot.status().nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE
                         && !node.id().equals(snapshot.status().viewerId()))

@@ -7,7 +7,7 @@ import io.arewealive.check.CheckTerms;
 import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.BoundedMap;
-import io.arewealive.core.failover.leadership.ControllerContext;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.monitoring.probe.ProbeContext;
 import io.arewealive.core.monitoring.probe.ProbeTypes;
 import io.arewealive.core.settings.ExecSettings;

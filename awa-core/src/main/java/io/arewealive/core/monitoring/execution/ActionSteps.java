@@ -1,6 +1,6 @@
 package io.arewealive.core.monitoring.execution;
 
-import io.arewealive.core.failover.leadership.ControllerContext;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.monitoring.action.ActionType;
 import io.arewealive.core.monitoring.probe.TimedProbe;
 import io.arewealive.core.monitoring.service.Level;

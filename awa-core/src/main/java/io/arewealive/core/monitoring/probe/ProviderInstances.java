@@ -1,7 +1,7 @@
 package io.arewealive.core.monitoring.probe;
 
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.leadership.ControllerContext;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.ServiceAction;
 import io.arewealive.core.monitoring.service.ServiceDefinition;

@@ -4,7 +4,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.failover.leadership.ControllerContext;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.monitoring.registry.AlertSuppression;
 import io.arewealive.core.monitoring.registry.RegistrySnapshot;
 import io.arewealive.core.monitoring.registry.ServiceRecords;

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.failover.lock.LockRecords;
 import io.arewealive.core.records.StoredTexts;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.arewealive.standalone.command.failover;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
-import io.arewealive.core.failover.leadership.StoredLock;
+import io.arewealive.core.failover.lock.StoredLock;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.jmx.Server;
 import io.arewealive.kv.ReadException;

@@ -6,7 +6,7 @@ import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.agents.FenceAgent;
 import io.arewealive.core.failover.agents.FenceChain;
 import io.arewealive.core.failover.agents.FenceFile;
-import io.arewealive.core.failover.leadership.ControllerContext;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.failover.leadership.ProblemAlerts;
 import io.arewealive.core.failover.packages.rules.CallResult;
 import io.arewealive.core.process.NodeExec;

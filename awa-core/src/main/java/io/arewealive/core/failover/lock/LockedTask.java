@@ -1,14 +1,15 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 
 /** A task under a lock, which the thread of the controller renews meanwhile. Thread-safe. */
-final class LockedTask {
+public final class LockedTask {
 
     private final ControllerContext context;
     private final String name;

@@ -1,5 +1,6 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.part.Registration;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The locks of this node: those that it renews for tasks, and those that it has yet to release. Thread-safe. */
-final class NodeLocks {
+public final class NodeLocks {
 
     private final ControllerContext context;
     private final CallerWaits waits;
@@ -22,7 +23,7 @@ final class NodeLocks {
     private volatile boolean isClosing;
 
     /** @param wake requests calls of {@link #tick} and {@link #isDone} */
-    NodeLocks(ControllerContext node, CallerWaits waits, StartupWait startup, Runnable wake) {
+    public NodeLocks(ControllerContext node, CallerWaits waits, StartupWait startup, Runnable wake) {
         this.waits = waits;
         this.startup = startup;
         this.wake = wake;
@@ -39,7 +40,7 @@ final class NodeLocks {
         }
     }
 
-    LockRequest request(String name, Duration atMost) {
+    public LockRequest request(String name, Duration atMost) {
         return new LockRequest(
                 context, waits, startup, releases, this::newRequestId, name, HeldLock.requireTime(atMost));
     }
@@ -49,7 +50,7 @@ final class NodeLocks {
     }
 
     /** Renews the lock of a task until the result is closed. */
-    Registration keepRenewing(LockedTask task) {
+    public Registration keepRenewing(LockedTask task) {
         tasks.add(task);
         wake.run();
         return () -> {
@@ -59,7 +60,7 @@ final class NodeLocks {
     }
 
     /** Renews, interrupts and releases what is due. Returns when to call this again. */
-    long tick() {
+    public long tick() {
         long deadline = releases.tick(context.nanos().getAsLong());
         for (LockedTask task : tasks) {
             deadline = Math.min(deadline, task.tick(context.nanos().getAsLong()));
@@ -67,17 +68,17 @@ final class NodeLocks {
         return deadline;
     }
 
-    void beginClose() {
+    public void beginClose() {
         isClosing = true;
         tasks.forEach(LockedTask::interrupt);
     }
 
     /** Returns whether a closing node has nothing left to wait for. */
-    boolean isDone() {
+    public boolean isDone() {
         return tasks.isEmpty() && pendingWrites.get() == 0 && (releases.isEmpty() || !context.hasQuorum());
     }
 
-    void endClose() {
+    public void endClose() {
         releases.abandonAll();
     }
 }

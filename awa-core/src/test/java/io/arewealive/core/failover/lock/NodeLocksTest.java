@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,6 +14,7 @@ import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Freshness;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.core.runtime.publish.KeyHistory;

@@ -1,11 +1,12 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.leadership.LockRecords.LockHolder;
+import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.failover.lock.LockRecords.LockHolder;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;

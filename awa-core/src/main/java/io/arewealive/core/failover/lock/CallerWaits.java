@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
 import io.arewealive.command.Outcome;
 import java.util.concurrent.CompletableFuture;
@@ -8,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Every way in which the caller of a lock waits. Simulations replace them to wait in virtual time. */
-class CallerWaits {
+public class CallerWaits {
     /** Starts a write, and waits for its outcome, which arrives within its timeout. */
     Outcome outcomeOf(Consumer<Consumer<Outcome>> write) {
         var reply = new CompletableFuture<Outcome>();

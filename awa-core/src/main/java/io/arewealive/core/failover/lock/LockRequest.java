@@ -1,8 +1,9 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.LockAttempt;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Acquires a lock, at once or by waiting for it. Logs at most one warning for each call. */
-record LockRequest(
+public record LockRequest(
         ControllerContext context,
         CallerWaits waits,
         StartupWait startup,
@@ -28,7 +29,7 @@ record LockRequest(
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
 
-    LockAttempt attempt() {
+    public LockAttempt attempt() {
         return logged(write(startup.await(LockLease.WRITE_TIMEOUT)));
     }
 
@@ -37,7 +38,7 @@ record LockRequest(
      *
      * @param renewing renews the lock of a task until the result is closed
      */
-    LockAttempt run(LeaderTask task, Function<LockedTask, Registration> renewing) throws Exception {
+    public LockAttempt run(LeaderTask task, Function<LockedTask, Registration> renewing) throws Exception {
 
         LockAttempt attempt = attempt();
         if (attempt instanceof LockAttempt.Acquired acquired && acquired.lock() instanceof HeldLock lock) {
@@ -58,7 +59,7 @@ record LockRequest(
      *
      * @param requireOpen throws if the node is closed
      */
-    LockAttempt await(Duration timeout, Runnable requireOpen) throws InterruptedException {
+    public LockAttempt await(Duration timeout, Runnable requireOpen) throws InterruptedException {
         long deadlineNanos = nowNanos() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
 
         try (var queue = new LockQueue(context, waits, name, newId.get())) {

@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.context;
 
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.status.ClusterStatus;

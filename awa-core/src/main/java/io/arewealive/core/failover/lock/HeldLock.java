@@ -1,7 +1,8 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.kv.KvWrite;

@@ -1,6 +1,6 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
-import io.arewealive.core.failover.leadership.LockRecords.LockHolder;
+import io.arewealive.core.failover.lock.LockRecords.LockHolder;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KeyValue;

@@ -1,9 +1,16 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.failover.jobs.JobController;
 import io.arewealive.core.failover.jobs.JobRecords;
+import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.leadership.Successors;
+import io.arewealive.core.failover.lock.CallerWaits;
+import io.arewealive.core.failover.lock.LockRequest;
+import io.arewealive.core.failover.lock.LockedTask;
+import io.arewealive.core.failover.lock.NodeLocks;
 import io.arewealive.core.failover.rules.LeadershipRules;
 import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.failover.schedule.JobDecision;

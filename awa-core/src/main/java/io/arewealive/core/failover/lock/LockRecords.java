@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.records.RecordType;
@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** The records of locks. */
-final class LockRecords {
+public final class LockRecords {
     /** The holder of a lock, by its name. */
-    static final RecordType<LockHolder> LOCKS = RecordType.in(
+    public static final RecordType<LockHolder> LOCKS = RecordType.in(
             KvState.LOCKS,
             (holder, fields) -> fields.put("node", holder.node())
                     .put("name", holder.name())
@@ -45,7 +45,7 @@ final class LockRecords {
     private LockRecords() {}
 
     /** Returns the prefixes of all keys that locks use. */
-    static List<String> prefixes() {
+    public static List<String> prefixes() {
         return List.of(LOCKS.prefix(), KvKeys.OWN + KvState.LOCK_ENDS, LockQueue.WAITERS.prefix());
     }
 }

@@ -1,6 +1,7 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.lock;
 
 import io.arewealive.command.Outcome;
+import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;

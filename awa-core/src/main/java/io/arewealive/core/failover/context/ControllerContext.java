@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.leadership;
+package io.arewealive.core.failover.context;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
@@ -40,15 +40,15 @@ public record ControllerContext(
     }
 
     /** Submits a write, and returns immediately. */
-    void write(KvWrite write, Duration timeout, Consumer<Outcome> then) {
+    public void write(KvWrite write, Duration timeout, Consumer<Outcome> then) {
         store.submit(new Command.Write(write), timeout, then);
     }
 
-    boolean hasQuorum() {
+    public boolean hasQuorum() {
         return snapshot.get().status().quorum();
     }
 
-    ControllerContext withStore(Store other) {
+    public ControllerContext withStore(Store other) {
         return new ControllerContext(incarnation, snapshot, records, other, guard, nanos, wall);
     }
 

@@ -1,0 +1,5 @@
+/** Locks of the cluster: their requests, renewals, queues and releases. */
+@NullMarked
+package io.arewealive.core.failover.lock;
+
+import org.jspecify.annotations.NullMarked;
