@@ -1,7 +1,7 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.process.guard.ProgramText;
-import io.arewealive.core.settings.Sources;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.show.FailureText;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Group;

@@ -1,8 +1,8 @@
 package io.arewealive.standalone;
 
-import io.arewealive.core.settings.Catalogue;
-import io.arewealive.core.settings.KeySpec;
 import io.arewealive.core.settings.SharedSettings;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.KeySpec;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.system.Installation;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone;
 
-import io.arewealive.core.settings.Sources;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.standalone.cli.Output;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.cli.Terminal;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.StartException.Reason;
-import io.arewealive.core.settings.Catalogue;
-import io.arewealive.core.settings.KeySpec;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.KeySpec;
 import io.arewealive.status.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.arewealive.standalone;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
-import io.arewealive.core.settings.Catalogue;
+import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;

@@ -2,9 +2,9 @@ package io.arewealive.standalone;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.settings.Catalogue;
-import io.arewealive.core.settings.KeySpec;
 import io.arewealive.core.settings.SharedSettings;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.KeySpec;
 import io.arewealive.standalone.cli.Shell;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,7 +3,7 @@ package io.arewealive.core.node;
 import io.arewealive.Awa;
 import io.arewealive.AwaProvider;
 import io.arewealive.core.settings.ConfigLoader;
-import io.arewealive.core.settings.Sources;
+import io.arewealive.core.settings.sources.Sources;
 
 /** Starts the instances that are created with the builder of the public API. */
 public final class CoreProvider implements AwaProvider {

@@ -6,7 +6,7 @@ import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.security.PortableKeys;
 import io.arewealive.core.settings.AwaConfig;
-import io.arewealive.core.settings.KeystoreSettings;
+import io.arewealive.core.settings.types.KeystoreSettings;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.show.FailureText;
 import java.io.IOException;

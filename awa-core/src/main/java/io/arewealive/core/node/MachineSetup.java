@@ -9,7 +9,7 @@ import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
 import io.arewealive.core.settings.DiscoverySettings;
 import io.arewealive.core.settings.HeapCheck;
-import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;

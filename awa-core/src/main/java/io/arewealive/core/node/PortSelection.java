@@ -4,7 +4,7 @@ import io.arewealive.StartException;
 import io.arewealive.core.network.ChannelOptions;
 import io.arewealive.core.security.OwnAddress;
 import io.arewealive.core.settings.AwaConfig;
-import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.core.storage.log.LastStart;
 import java.io.IOException;
 import java.net.InetAddress;

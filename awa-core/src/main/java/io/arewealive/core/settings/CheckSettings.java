@@ -1,6 +1,10 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.core.settings.keys.CheckKeys;
+import io.arewealive.core.settings.keys.ExecKeys;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.exec.ExecMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +26,7 @@ import java.util.List;
  */
 public record CheckSettings(List<Path> keys, int group, List<Path> roots, long maxFileBytes) {
 
-    static final int DEFAULT_GROUP = 200;
+    public static final int DEFAULT_GROUP = 200;
     private static final long DEFAULT_MAX_FILE_BYTES = 4L << 30;
     private static final int MAX_KEY_BYTES = 64 << 10;
 

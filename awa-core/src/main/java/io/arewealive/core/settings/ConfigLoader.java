@@ -3,6 +3,15 @@ package io.arewealive.core.settings;
 import io.arewealive.AwaProvider;
 import io.arewealive.config.ConfigException;
 import io.arewealive.core.settings.ConfigAssembly.Surroundings;
+import io.arewealive.core.settings.keys.Keys;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.sources.PreviousStart;
+import io.arewealive.core.settings.sources.SecretFiles;
+import io.arewealive.core.settings.sources.SettingsLayers;
+import io.arewealive.core.settings.sources.SettingsMerge;
+import io.arewealive.core.settings.sources.Sources;
+import io.arewealive.core.settings.types.ConfigProblems;
+import io.arewealive.core.settings.types.KeystoreSettings;
 import java.util.Optional;
 import javax.sql.DataSource;
 

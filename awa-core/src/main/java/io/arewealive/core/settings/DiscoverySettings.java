@@ -1,7 +1,10 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.core.consensus.discovery.QuorumSetting;
-import io.arewealive.core.storage.pool.HostConnections;
+import io.arewealive.core.settings.keys.DiscoveryKeys;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.Bootstrap;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

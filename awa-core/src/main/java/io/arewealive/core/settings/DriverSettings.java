@@ -1,5 +1,10 @@
 package io.arewealive.core.settings;
 
+import io.arewealive.core.settings.keys.DriverKeys;
+import io.arewealive.core.settings.keys.Families;
+import io.arewealive.core.settings.keys.ReadSettings;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.ListText;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.DriverProvider;
 import io.arewealive.failover.LeadershipStatus;

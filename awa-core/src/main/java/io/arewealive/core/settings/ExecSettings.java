@@ -2,6 +2,10 @@ package io.arewealive.core.settings;
 
 import static java.util.stream.Collectors.toCollection;
 
+import io.arewealive.core.settings.keys.ExecKeys;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.exec.ExecMode;
 import io.arewealive.exec.NamedCommand;
 import java.time.Duration;

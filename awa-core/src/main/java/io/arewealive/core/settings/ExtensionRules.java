@@ -2,6 +2,8 @@ package io.arewealive.core.settings;
 
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
+import io.arewealive.core.settings.keys.ExtensionKeys;
+import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.spi.NodeExtension;
 import java.util.HashSet;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.arewealive.config.ConfigProblem;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.remedy.StartRemedies;
 import io.arewealive.core.remedy.Wording;
+import io.arewealive.core.settings.keys.Keys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,10 @@
 package io.arewealive.core.settings;
 
+import io.arewealive.core.settings.keys.ExtensionKeys;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.Keys;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.Loopback;
 import java.util.List;
 
 /**

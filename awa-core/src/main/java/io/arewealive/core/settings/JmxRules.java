@@ -1,6 +1,12 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.core.settings.AwaConfig.Security;
+import io.arewealive.core.settings.keys.ExtensionKeys;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.Keys;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.Loopback;
+import io.arewealive.core.settings.types.Origins;
 import java.util.Set;
 import java.util.stream.Collectors;
 

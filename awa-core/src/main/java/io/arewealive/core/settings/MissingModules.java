@@ -1,6 +1,10 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.config.ConfigProblem;
+import io.arewealive.core.settings.keys.ExtensionKeys;
+import io.arewealive.core.settings.keys.SettingTexts;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.Origins;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,10 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.core.base.values.IpPrefix;
+import io.arewealive.core.settings.keys.ExecKeys;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.ConfigProblems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

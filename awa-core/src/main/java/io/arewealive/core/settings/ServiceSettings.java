@@ -2,6 +2,15 @@ package io.arewealive.core.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.Families;
+import io.arewealive.core.settings.keys.FormerNames;
+import io.arewealive.core.settings.keys.InstanceKeys;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.ReadSettings;
+import io.arewealive.core.settings.keys.ServiceKeys;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.Origins;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.node.Node;

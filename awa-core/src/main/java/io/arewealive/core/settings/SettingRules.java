@@ -7,6 +7,13 @@ import io.arewealive.core.settings.AwaConfig.Place;
 import io.arewealive.core.settings.AwaConfig.Security;
 import io.arewealive.core.settings.AwaConfig.Start;
 import io.arewealive.core.settings.ConfigAssembly.Surroundings;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.Keys;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.Bootstrap;
+import io.arewealive.core.settings.types.LivenessSettings;
+import io.arewealive.core.settings.types.Loopback;
+import io.arewealive.core.settings.types.StoreMode;
 import java.util.Optional;
 
 /** Validates combinations of settings. */

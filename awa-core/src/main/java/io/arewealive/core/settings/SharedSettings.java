@@ -2,6 +2,10 @@ package io.arewealive.core.settings;
 
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.core.security.SecretCipher;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.ConfigProblems;
+import io.arewealive.core.settings.types.Origins;
 import io.arewealive.text.Printable;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,9 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.core.base.values.Units;
+import io.arewealive.core.settings.keys.Families;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.keys.WorkerKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

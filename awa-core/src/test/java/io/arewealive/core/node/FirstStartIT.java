@@ -8,7 +8,7 @@ import io.arewealive.Awa;
 import io.arewealive.AwaProvider;
 import io.arewealive.StartException;
 import io.arewealive.core.settings.ConfigLoader;
-import io.arewealive.core.settings.Sources;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;

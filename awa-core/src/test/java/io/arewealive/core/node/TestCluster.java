@@ -5,7 +5,7 @@ import io.arewealive.AwaProvider;
 import io.arewealive.core.network.ChannelOptions;
 import io.arewealive.core.network.Cuts;
 import io.arewealive.core.settings.ConfigLoader;
-import io.arewealive.core.settings.Sources;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.core.storage.log.Disk;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
-import io.arewealive.core.settings.Catalogue;
+import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.status.RemedyStyle;
 import java.lang.reflect.Method;

@@ -3,6 +3,7 @@ package io.arewealive.core.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.settings.sources.ClusterInfo;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

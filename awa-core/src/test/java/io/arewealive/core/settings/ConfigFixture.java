@@ -4,6 +4,7 @@ import io.arewealive.AwaProvider;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
+import io.arewealive.core.settings.sources.Sources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,6 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.Mockito.mock;
 
 import io.arewealive.core.security.OwnAddress;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.types.EventRetention;
+import io.arewealive.core.settings.types.LivenessSettings;
+import io.arewealive.core.settings.types.StoreMode;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Votes;
 import java.nio.file.Path;

@@ -3,6 +3,16 @@ package io.arewealive.core.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.monitoring.action.ActionType;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.CheckKeys;
+import io.arewealive.core.settings.keys.DriverKeys;
+import io.arewealive.core.settings.keys.ExecKeys;
+import io.arewealive.core.settings.keys.ExtensionKeys;
+import io.arewealive.core.settings.keys.InstanceKeys;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.Keys;
+import io.arewealive.core.settings.keys.ServiceKeys;
+import io.arewealive.core.settings.keys.WorkerKeys;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.settings.types.ValueTypes;
 import java.io.File;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;

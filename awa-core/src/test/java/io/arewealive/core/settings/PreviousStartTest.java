@@ -3,6 +3,7 @@ package io.arewealive.core.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.log.LastStart;
 import java.io.IOException;

@@ -3,6 +3,8 @@ package io.arewealive.core.settings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.KeySpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone.cli;
 
-import io.arewealive.core.settings.Sources;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.standalone.control.Servers;
 import java.util.List;
 import java.util.function.Supplier;

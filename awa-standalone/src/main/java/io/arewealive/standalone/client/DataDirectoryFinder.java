@@ -1,7 +1,7 @@
 package io.arewealive.standalone.client;
 
 import io.arewealive.core.settings.ConfigLoader;
-import io.arewealive.core.settings.Sources;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.LauncherPlan;

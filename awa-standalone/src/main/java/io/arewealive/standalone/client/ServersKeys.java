@@ -5,7 +5,7 @@ import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.settings.AwaConfig.Security;
 import io.arewealive.core.settings.ConfigLoader;
-import io.arewealive.core.settings.KeystoreSettings;
+import io.arewealive.core.settings.types.KeystoreSettings;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.CommandFailed;

@@ -5,7 +5,7 @@ import io.arewealive.StartException.Reason;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.security.OwnName;
-import io.arewealive.core.settings.KeystoreSettings;
+import io.arewealive.core.settings.types.KeystoreSettings;
 import io.arewealive.spi.ExtensionContext;
 import io.arewealive.spi.NodeExtension;
 import java.lang.management.ManagementFactory;

@@ -1,7 +1,7 @@
 package io.arewealive.standalone.doctor;
 
 import io.arewealive.core.settings.AwaConfig;
-import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.status.ClusterStatus;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone.doctor;
 
-import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.node.Node;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;

@@ -1,7 +1,7 @@
 package io.arewealive.standalone.doctor;
 
 import io.arewealive.core.settings.AwaConfig;
-import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.status.NodeStatus;
 import java.io.IOException;
 import java.net.InetAddress;

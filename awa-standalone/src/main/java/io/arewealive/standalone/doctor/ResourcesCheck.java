@@ -7,7 +7,7 @@ import io.arewealive.core.failover.packages.host.ControlFile;
 import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.PackageSettings;
-import io.arewealive.core.settings.UsualForms;
+import io.arewealive.core.settings.types.UsualForms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

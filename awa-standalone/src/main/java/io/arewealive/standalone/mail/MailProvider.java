@@ -4,7 +4,7 @@ import io.arewealive.core.base.values.Units;
 import io.arewealive.core.base.values.UrlHost;
 import io.arewealive.core.security.ClientTls;
 import io.arewealive.core.security.InitException;
-import io.arewealive.core.settings.ListText;
+import io.arewealive.core.settings.types.ListText;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.DriverProvider;
 import io.arewealive.part.PartSettings;

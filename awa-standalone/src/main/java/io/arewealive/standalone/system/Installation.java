@@ -1,7 +1,7 @@
 package io.arewealive.standalone.system;
 
 import io.arewealive.core.base.files.Ownership;
-import io.arewealive.core.settings.Sources;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.status.RemedyStyle;
 import java.io.IOException;
 import java.nio.file.Files;

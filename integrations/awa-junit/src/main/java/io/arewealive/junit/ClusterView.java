@@ -2,7 +2,7 @@ package io.arewealive.junit;
 
 import io.arewealive.Awa;
 import io.arewealive.config.Setting;
-import io.arewealive.core.settings.FormerNames;
+import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;

@@ -2,8 +2,8 @@ package io.arewealive.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.settings.Catalogue;
-import io.arewealive.core.settings.KeySpec;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.KeySpec;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

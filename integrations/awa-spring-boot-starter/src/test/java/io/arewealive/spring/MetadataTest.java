@@ -2,9 +2,9 @@ package io.arewealive.spring;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.settings.Catalogue;
-import io.arewealive.core.settings.FormerNames;
-import io.arewealive.core.settings.KeySpec;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.FormerNames;
+import io.arewealive.core.settings.keys.KeySpec;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.arewealive.core.failover.agents;
 
 import io.arewealive.core.process.NodeExec;
-import io.arewealive.core.settings.UsualForms;
+import io.arewealive.core.settings.types.UsualForms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

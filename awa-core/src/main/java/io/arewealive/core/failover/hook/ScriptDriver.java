@@ -4,7 +4,7 @@ import io.arewealive.core.base.values.Units;
 import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
-import io.arewealive.core.settings.ListText;
+import io.arewealive.core.settings.types.ListText;
 import io.arewealive.exec.Execution;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.DriverProvider;

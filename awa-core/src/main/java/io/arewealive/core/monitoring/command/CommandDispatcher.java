@@ -14,7 +14,7 @@ import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.remedy.Wording;
-import io.arewealive.core.settings.Catalogue;
+import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;

@@ -1,6 +1,6 @@
 package io.arewealive.core.monitoring.probe;
 
-import io.arewealive.core.settings.FormerNames;
+import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.part.PartSettings;
 import java.util.Optional;
 import java.util.function.Function;

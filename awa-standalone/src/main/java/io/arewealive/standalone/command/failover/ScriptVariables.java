@@ -12,7 +12,7 @@ import io.arewealive.core.process.ScriptForm;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.PackageSettings;
-import io.arewealive.core.settings.UsualForms;
+import io.arewealive.core.settings.types.UsualForms;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import java.io.IOException;

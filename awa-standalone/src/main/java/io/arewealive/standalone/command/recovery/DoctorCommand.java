@@ -1,6 +1,6 @@
 package io.arewealive.standalone.command.recovery;
 
-import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Printing;
 import io.arewealive.standalone.cli.Shell;

@@ -3,7 +3,7 @@ package io.arewealive.standalone.command.recovery;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.core.settings.AwaConfig;
-import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.Shell;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone.command.server;
 
-import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.node.Node;
 import io.arewealive.standalone.cli.Shell;
 import java.net.InetAddress;

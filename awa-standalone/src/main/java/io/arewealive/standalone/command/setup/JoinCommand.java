@@ -4,7 +4,7 @@ import io.arewealive.core.security.Init;
 import io.arewealive.core.security.InitRequest;
 import io.arewealive.core.security.JoinClient;
 import io.arewealive.core.security.JoinToken;
-import io.arewealive.core.settings.HostPort;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.CommandFailed;

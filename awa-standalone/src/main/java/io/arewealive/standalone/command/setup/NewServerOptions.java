@@ -2,7 +2,7 @@ package io.arewealive.standalone.command.setup;
 
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.security.InitRequest;
-import io.arewealive.core.settings.Sources;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;

@@ -5,7 +5,7 @@ import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.Resources;
 import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.process.ShellText;
-import io.arewealive.core.settings.UsualForms;
+import io.arewealive.core.settings.types.UsualForms;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;

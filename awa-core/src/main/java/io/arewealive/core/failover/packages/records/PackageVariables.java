@@ -1,7 +1,7 @@
 package io.arewealive.core.failover.packages.records;
 
 import io.arewealive.core.base.values.IpPrefix;
-import io.arewealive.core.settings.UsualForms;
+import io.arewealive.core.settings.types.UsualForms;
 import io.arewealive.failover.Packages;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,0 +1,143 @@
+package io.arewealive.core.settings.keys;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The catalogue of all settings. */
+public final class Catalogue {
+
+    public static final String PREFIX = "awa.";
+    public static final String VARIABLE_PREFIX = "AWA_";
+
+    private static final List<KeySpec<?>> ALL = Stream.of(
+                    Keys.all(),
+                    DiscoveryKeys.all(),
+                    ExtensionKeys.all(),
+                    BackupKeys.all(),
+                    ExecKeys.all(),
+                    DriverKeys.all(),
+                    ServiceKeys.all(),
+                    InstanceKeys.all(),
+                    WorkerKeys.all(),
+                    CheckKeys.all())
+            .flatMap(List::stream)
+            .sorted(Comparator.comparing(KeySpec::name))
+            .toList();
+
+    private static final List<KeySpec<?>> FAMILIES_LAST =
+            withFormerNames().sorted(Comparator.comparing(KeySpec::isFamily)).toList();
+
+    /** Environment variables of the start script, which are not settings. */
+    private static final Set<String> SCRIPT_VARIABLES = Set.of("AWA_HOME", "AWA_JAVA_OPTS", "AWA_CDS");
+
+    /** Settings of earlier versions that no longer have an effect. */
+    private static final Set<String> RETIRED = Set.of("awa.connect.timeout", "awa.status.timeout");
+
+    private static final int MAX_EDIT_DISTANCE = 2;
+
+    /** Only this many characters of a key are compared with known names, which are less than half as long. */
+    private static final int MAX_COMPARED_LENGTH = 100;
+
+    /** A system property of the start script, which is not a setting either. */
+    private static final String SCRIPT_PROPERTY = "awa.home";
+
+    private Catalogue() {}
+
+    /** Returns all settings, ordered by name. */
+    public static List<KeySpec<?>> all() {
+        return ALL;
+    }
+
+    /** Returns all settings, and then those that have been renamed under their former names. */
+    public static Stream<KeySpec<?>> withFormerNames() {
+        return Stream.concat(ALL.stream(), ALL.stream().flatMap(spec -> spec.formerly().stream()));
+    }
+
+    /** Returns the specification of a setting, by its current or former name; empty if it is unknown. */
+    public static Optional<KeySpec<?>> find(String key) {
+        String current = FormerNames.current(key);
+        return ALL.stream().filter(spec -> spec.covers(current)).findFirst();
+    }
+
+    /** Returns a value in the documented notation, in which it is also stored in the log. */
+    public static String normalize(String key, String text) {
+        return find(key).map(spec -> spec.type().normalizer().apply(text)).orElse(text);
+    }
+
+    /**
+     * Returns the setting that a key in a file refers to, which may also be written as an environment variable or in capitals; otherwise
+     * the key itself.
+     */
+    public static String resolveKey(String key) {
+        if (find(key).isPresent()) {
+            return key;
+        }
+        String upper = key.toUpperCase(Locale.ROOT);
+        String lower = key.toLowerCase(Locale.ROOT);
+        return keyOfVariable(upper).orElse(find(lower).isPresent() ? lower : key);
+    }
+
+    /** Returns whether this is a setting of an earlier version that no longer has an effect. */
+    public static boolean isRetired(String key) {
+        return RETIRED.contains(key);
+    }
+
+    /** Returns whether the value of a setting is masked wherever it is shown. */
+    public static boolean isSecret(String key) {
+        return find(key).filter(KeySpec::secret).isPresent();
+    }
+
+    /** Returns the key that an environment variable sets. Single settings take precedence over families. */
+    public static Optional<String> keyOfVariable(String variable) {
+        return FAMILIES_LAST.stream()
+                .flatMap(spec -> spec.keyOfVariable(variable).stream())
+                .findFirst();
+    }
+
+    public static boolean isScriptVariable(String variable) {
+        return SCRIPT_VARIABLES.contains(variable);
+    }
+
+    public static boolean isScriptProperty(String property) {
+        return property.equals(SCRIPT_PROPERTY);
+    }
+
+    /** Returns the known key with the smallest edit distance. */
+    public static String nearest(String key) {
+        String compared = key.substring(0, Math.min(key.length(), MAX_COMPARED_LENGTH));
+        return ALL.stream()
+                .map(KeySpec::name)
+                .min(Comparator.comparing(name -> editDistance(compared, name)))
+                .orElseThrow();
+    }
+
+    /** Returns the known key of which this one is probably a misspelling, with an edit distance of at most {@link #MAX_EDIT_DISTANCE}. */
+    public static Optional<String> findMisspelled(String key) {
+        String written = key.toLowerCase(Locale.ROOT).replace('_', '.');
+        return Optional.of(nearest(written))
+                .filter(name -> Math.abs(name.length() - written.length()) <= MAX_EDIT_DISTANCE
+                        && editDistance(written, name) <= MAX_EDIT_DISTANCE);
+    }
+
+    /** Returns the edit distance (Levenshtein) of two texts. */
+    public static int editDistance(String from, String to) {
+        int[] row = new int[to.length() + 1];
+        for (int j = 0; j <= to.length(); j++) {
+            row[j] = j;
+        }
+        for (int i = 1; i <= from.length(); i++) {
+            int diagonal = row[0];
+            row[0] = i;
+            for (int j = 1; j <= to.length(); j++) {
+                int replaced = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
+                diagonal = row[j];
+                row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
+            }
+        }
+        return row[to.length()];
+    }
+}

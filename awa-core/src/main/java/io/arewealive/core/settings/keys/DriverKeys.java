@@ -1,0 +1,102 @@
+package io.arewealive.core.settings.keys;
+
+import io.arewealive.core.settings.types.ValueTypes;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The settings of drivers. */
+public final class DriverKeys {
+
+    public static final String DRIVERS = "awa.hooks.";
+    static final KeySpec<String> KIND = KeySpec.of(
+            DRIVERS + "NAME.kind",
+            ValueTypes.word(
+                    "script, webhook, log, in the launcher also mail and clustd, or one provided by another library"),
+            "Type of the hook NAME, which is called when this node becomes the leader and when it loses leadership.");
+    static final KeySpec<String> LEADERSHIP = KeySpec.of(
+                    DRIVERS + "NAME.leadership", ValueTypes.name(), "Leadership that the hook NAME follows.")
+            .documentedDefault("master");
+    static final KeySpec<String> START = KeySpec.of(
+            DRIVERS + "NAME.start",
+            ValueTypes.text("a shell command"),
+            "Command that a script hook runs when this node becomes the leader.");
+    static final KeySpec<String> STOP = KeySpec.of(
+            DRIVERS + "NAME.stop",
+            ValueTypes.text("a shell command"),
+            "Command that a script hook runs when this node loses leadership, and when it starts without being the leader.");
+    static final KeySpec<Path> SHELL = KeySpec.of(
+                    DRIVERS + "NAME.shell", ValueTypes.path("a shell"), "Shell of a script hook.")
+            .documentedDefault("/bin/sh");
+    static final KeySpec<Path> DIRECTORY = KeySpec.of(
+                    DRIVERS + "NAME.directory", ValueTypes.path("a directory"), "Working directory of a script hook.")
+            .documentedDefault("the working directory of this process");
+    static final KeySpec<List<String>> ENVIRONMENT = KeySpec.of(
+            DRIVERS + "NAME.environment",
+            ValueTypes.listOf(ValueTypes.text("VARIABLE=VALUE")),
+            "Environment variables that a script hook adds.");
+    static final KeySpec<Duration> TIMEOUT = KeySpec.of(
+                    DRIVERS + "NAME.timeout",
+                    ValueTypes.duration("1s", "1h"),
+                    "Time limit for a start or a stop of the hook NAME.")
+            .documentedDefault("10s");
+    static final KeySpec<URI> URL = KeySpec.of(
+                    DRIVERS + "NAME.url",
+                    ValueTypes.url(),
+                    "URL to which a webhook hook sends, or the server of a mail hook: smtps://HOST or smtp://HOST.")
+            .asSecret();
+    static final KeySpec<String> FROM = ofLauncher(
+            KeySpec.of(DRIVERS + "NAME.from", ValueTypes.word("a mail address"), "Sender address of a mail hook."));
+    static final KeySpec<List<String>> TO = ofLauncher(KeySpec.of(
+            DRIVERS + "NAME.to", ValueTypes.listOf(ValueTypes.text("a mail address")), "Recipients of a mail hook."));
+    static final KeySpec<String> USER = ofLauncher(KeySpec.of(
+            DRIVERS + "NAME.user", ValueTypes.word("a user of the server"), "User name of a mail hook at its server."));
+    static final KeySpec<String> PASSWORD = ofLauncher(KeySpec.of(
+                    DRIVERS + "NAME.password",
+                    ValueTypes.text("a password"),
+                    "Password of NAME.user, or another credential of the hook.")
+            .asSecret());
+    static final KeySpec<Path> TRUST = ofLauncher(KeySpec.of(
+                    DRIVERS + "NAME.trust",
+                    ValueTypes.path("a PEM file"),
+                    "Certificate of a mail hook's server, or of the authority that signed it.")
+            .documentedDefault("the certificates that Java trusts"));
+
+    static final KeySpec<Path> FILE = ofLauncher(KeySpec.of(
+            DRIVERS + "NAME.file",
+            ValueTypes.path("a file"),
+            "Path of the config.yml of clustd's shell driver, whose script a clustd hook runs."));
+
+    static final KeySpec<List<String>> SETTINGS = KeySpec.of(
+                    DRIVERS + "NAME.settings",
+                    ValueTypes.listOf(ValueTypes.text("NAME=VALUE")),
+                    "Additional settings for a hook provided by another library.")
+            .asSecret();
+
+    private DriverKeys() {}
+
+    private static <T> KeySpec<T> ofLauncher(KeySpec<T> key) {
+        return key.forModule("awa-standalone");
+    }
+
+    static List<KeySpec<?>> all() {
+        return List.of(
+                KIND,
+                LEADERSHIP,
+                START,
+                STOP,
+                SHELL,
+                DIRECTORY,
+                ENVIRONMENT,
+                TIMEOUT,
+                URL,
+                FROM,
+                TO,
+                USER,
+                PASSWORD,
+                TRUST,
+                FILE,
+                SETTINGS);
+    }
+}

@@ -1,0 +1,56 @@
+package io.arewealive.core.settings.keys;
+
+import java.util.List;
+import java.util.function.Function;
+
+/** The settings that have been renamed. Their former names are accepted wherever the current ones are. */
+public final class FormerNames {
+
+    /** A key, or all keys that begin with it and a dot. */
+    private record Renamed(String former, String current) {}
+
+    private static final List<Renamed> PREFIXES = List.of(
+            new Renamed("awa.witness", "awa.tie-breaker"),
+            new Renamed("awa.drivers", "awa.hooks"),
+            new Renamed("awa.instances", "awa.machines"));
+
+    /** The last parts of the keys of services. Checks have fields of the same names. */
+    private static final List<Renamed> PARTS = List.of(new Renamed("least", "min"), new Renamed("most", "max"));
+
+    private FormerNames() {}
+
+    /** Returns the current name of a key, which is the key itself unless it is a former one. */
+    public static String current(String key) {
+        return rename(key, Renamed::former, Renamed::current);
+    }
+
+    /** Returns the former name of a key, which is the key itself unless it has been renamed. */
+    public static String former(String key) {
+        return rename(key, Renamed::current, Renamed::former);
+    }
+
+    /** Returns the former name of the last part of a service's key. */
+    public static String formerPart(String part) {
+        return PARTS.stream()
+                .filter(each -> each.current().equals(part))
+                .map(Renamed::former)
+                .findAny()
+                .orElse(part);
+    }
+
+    private static String rename(String key, Function<Renamed, String> from, Function<Renamed, String> to) {
+        for (Renamed each : PREFIXES) {
+            String prefix = from.apply(each);
+            if (key.startsWith(prefix) && (key.length() == prefix.length() || key.charAt(prefix.length()) == '.')) {
+                return to.apply(each) + key.substring(prefix.length());
+            }
+        }
+        for (Renamed each : PARTS) {
+            String part = from.apply(each);
+            if (key.startsWith(ServiceKeys.SERVICES) && key.endsWith("." + part)) {
+                return key.substring(0, key.length() - part.length()) + to.apply(each);
+            }
+        }
+        return key;
+    }
+}

@@ -1,0 +1,52 @@
+package io.arewealive.core.settings.keys;
+
+import io.arewealive.core.settings.types.ValueTypes;
+import java.time.Duration;
+import java.util.List;
+
+/** The settings of instances, on which services run. */
+public final class InstanceKeys {
+
+    public static final String INSTANCES = "awa.machines.";
+    static final KeySpec<String> IP = KeySpec.of(
+            INSTANCES + "NAME.ip",
+            ValueTypes.host(),
+            "Address of the machine NAME; services with the same host run on it.");
+    static final KeySpec<String> PROBE = KeySpec.of(
+                    INSTANCES + "NAME.probe",
+                    ValueTypes.word("ssh, tcp, command, or another probe of services"),
+                    "Probe that determines whether the machine NAME can be reached.")
+            .documentedDefault("ssh");
+    static final KeySpec<Integer> PORT =
+            KeySpec.of(INSTANCES + "NAME.port", ValueTypes.port(), "Port for the probe, if it uses one.");
+    static final KeySpec<String> COMMAND = KeySpec.of(
+            INSTANCES + "NAME.command", ValueTypes.text("a shell command"), "Command that a command probe runs.");
+    static final KeySpec<String> STATUS = KeySpec.of(
+                    INSTANCES + "NAME.status",
+                    ValueTypes.text("a shell command"),
+                    "Command that exits with 0 if the machine is running, whether or not it can be reached; otherwise it is stopped.")
+            .documentedDefault("the machine should always run");
+    static final KeySpec<String> START = KeySpec.of(
+            INSTANCES + "NAME.start",
+            ValueTypes.text("a shell command"),
+            "Command that awa instances start NAME runs.");
+    static final KeySpec<String> STOP = KeySpec.of(
+            INSTANCES + "NAME.stop", ValueTypes.text("a shell command"), "Command that awa instances stop NAME runs.");
+    static final KeySpec<Duration> INTERVAL = KeySpec.of(
+                    INSTANCES + "NAME.interval", ValueTypes.duration("1s", "1h"), "Interval between probes.")
+            .documentedDefault("awa.heartbeat.interval");
+    static final KeySpec<Duration> TIMEOUT = KeySpec.of(
+                    INSTANCES + "NAME.timeout", ValueTypes.duration("100ms", "5m"), "Time limit for a probe.")
+            .documentedDefault("3s");
+    static final KeySpec<Integer> RETRIES = KeySpec.of(
+                    INSTANCES + "NAME.retries",
+                    ValueTypes.count(0, 100),
+                    "How many further probes must fail before a failure counts.")
+            .documentedDefault("2");
+
+    private InstanceKeys() {}
+
+    static List<KeySpec<?>> all() {
+        return List.of(IP, PROBE, PORT, COMMAND, STATUS, START, STOP, INTERVAL, TIMEOUT, RETRIES);
+    }
+}

@@ -1,0 +1,26 @@
+package io.arewealive.core.settings.keys;
+
+import io.arewealive.core.settings.types.ValueTypes;
+import java.time.Duration;
+import java.util.List;
+
+/** The settings of workers: commands that are run when services have changed. */
+public final class WorkerKeys {
+
+    public static final String WORKERS = "awa.workers.";
+    static final KeySpec<String> COMMAND = KeySpec.of(
+            WORKERS + "NAME.command",
+            ValueTypes.text("a shell command"),
+            "Command that the worker NAME runs when services have changed; it reads {\"events\":[…]}.");
+    static final KeySpec<Duration> TIMEOUT = KeySpec.of(
+                    WORKERS + "NAME.timeout",
+                    ValueTypes.duration("1s", "1h"),
+                    "Time limit for the worker NAME, after which it is terminated and retried.")
+            .documentedDefault("30s");
+
+    private WorkerKeys() {}
+
+    static List<KeySpec<?>> all() {
+        return List.of(COMMAND, TIMEOUT);
+    }
+}

@@ -1,0 +1,186 @@
+package io.arewealive.core.settings.sources;
+
+import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.Keys;
+import io.arewealive.core.settings.types.ConfigProblems;
+import io.arewealive.show.FailureText;
+import jakarta.json.Json;
+import jakarta.json.JsonException;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParsingException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Reads the file {@code cluster_info.json} with {@code my_name}, {@code my_host} and {@code my_port}; the port may be a string or a number.
+ *
+ * <p>Other members are ignored, except that a warning is given for those that look like a misspelling of one of these.
+ */
+public final class ClusterInfo {
+
+    public static final String FILE = "cluster_info.json";
+
+    private static final int MAX_BYTES = 64 << 10;
+    private static final int MAX_EDIT_DISTANCE = 2;
+    private static final int MAX_COMPARED_LENGTH = 20;
+    private static final Map<String, String> KEYS = Map.of(
+            "my_name", Keys.NAME.name(),
+            "my_host", Keys.HOST.name(),
+            "my_port", Keys.PORT.name());
+
+    private final Path file;
+    private final ConfigProblems problems;
+
+    ClusterInfo(Path directory, ConfigProblems problems) {
+        this.file = directory.resolve(FILE);
+        this.problems = problems;
+    }
+
+    /** Returns the settings of the file; empty if it does not exist. An invalid file is reported as a problem. */
+    Optional<SettingsLayer> read() {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        return parse().map(object -> {
+            Map<String, String> origins = new TreeMap<>();
+            KEYS.forEach((member, key) -> origins.put(key, FILE + " key " + member));
+            return SettingsLayer.of(settings(object), key -> origins.getOrDefault(key, FILE));
+        });
+    }
+
+    private Optional<JsonObject> parse() {
+        try {
+            Optional<byte[]> bytes = SmallFile.read(file, MAX_BYTES);
+            if (bytes.isEmpty()) {
+                return wrong(FILE, "is larger than 64 KiB; it should contain only my_name, my_host and my_port");
+            }
+            String text = decode(bytes.get());
+            if (text.isBlank()) {
+                return wrong(FILE, "is empty; delete it, or write my_name, my_host and my_port");
+            }
+            try (JsonParser parser = Json.createParser(new StringReader(text))) {
+                parser.next();
+                JsonValue value = parser.getValue();
+                if (!(value instanceof JsonObject object) || parser.hasNext()) {
+                    return wrong(FILE, "must be an object: {\"my_name\": …, \"my_host\": …, \"my_port\": …}");
+                }
+                warnAboutRepeated(text);
+                return Optional.of(object);
+            }
+        } catch (JsonParsingException e) {
+            String place = FILE + ":" + e.getLocation().getLineNumber() + ":"
+                    + e.getLocation().getColumnNumber();
+            return wrong(place, "is not JSON: " + FailureText.firstLine(e));
+        } catch (JsonException | IOException e) {
+            return wrong(FILE, "cannot be read: " + FailureText.firstLine(e));
+        } catch (RuntimeException | StackOverflowError e) {
+            return wrong(FILE, "cannot be read: its objects are nested too deeply");
+        }
+    }
+
+    /** Also accepts UTF-16 without a byte order mark, as JSON parsers do, and other encodings in members that are ignored. */
+    private String decode(byte[] bytes) {
+        if (SmallFile.isText(bytes)) {
+            return SmallFile.lenientText(bytes);
+        }
+        problems.warn("file", FILE, "is not in UTF-8; save it in UTF-8");
+        if (bytes.length > 1 && (bytes[0] == 0 || bytes[1] == 0)) {
+            return new String(bytes, bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
+        }
+        return SmallFile.lenientText(bytes);
+    }
+
+    /** Reports members that occur more than once, of which a JSON parser would silently keep the last. */
+    private void warnAboutRepeated(String text) {
+        Set<String> names = new HashSet<>();
+        int depth = 0;
+        try (JsonParser parser = Json.createParser(new StringReader(text))) {
+            while (parser.hasNext()) {
+                switch (parser.next()) {
+                    case START_OBJECT, START_ARRAY -> depth++;
+                    case END_OBJECT, END_ARRAY -> depth--;
+                    case KEY_NAME -> {
+                        String name = normalize(parser.getString());
+                        if (depth == 1 && KEYS.containsKey(name) && !names.add(name)) {
+                            problems.warn(
+                                    KEYS.getOrDefault(name, name),
+                                    FILE + " key " + name,
+                                    "is set more than once, and the last one in lower case applies; keep one");
+                        }
+                    }
+                    default -> {}
+                }
+            }
+        }
+    }
+
+    private static String normalize(String member) {
+        return member.strip().toLowerCase(Locale.ROOT);
+    }
+
+    private Map<String, String> settings(JsonObject object) {
+        Map<String, String> settings = new TreeMap<>();
+        object.forEach((written, value) -> {
+            String member = normalize(written);
+            String key = KEYS.get(member);
+            if (key == null) {
+                warnAboutMisspelling(written, member);
+                return;
+            }
+            if (!member.equals(written) && object.containsKey(member)) {
+                return;
+            }
+            text(value)
+                    .ifPresentOrElse(
+                            text -> settings.put(key, escapeVariables(text)),
+                            () -> problems.error(
+                                    key,
+                                    FILE + " key " + member,
+                                    "must be a string or a number, not " + value.getValueType()));
+        });
+        return settings;
+    }
+
+    private void warnAboutMisspelling(String written, String member) {
+        KEYS.keySet().stream()
+                .filter(name -> Catalogue.editDistance(
+                                name, member.substring(0, Math.min(member.length(), MAX_COMPARED_LENGTH)))
+                        <= MAX_EDIT_DISTANCE)
+                .findFirst()
+                .ifPresent(name -> problems.warn(
+                        written, FILE + " key " + written, "is not known and has no effect; did you mean " + name));
+    }
+
+    private static Optional<String> text(JsonValue value) {
+        if (value instanceof JsonString string) {
+            return Optional.of(string.getString().trim());
+        }
+        return value instanceof JsonNumber number
+                ? Optional.of(number.bigDecimalValue().stripTrailingZeros().toPlainString())
+                : Optional.empty();
+    }
+
+    /** The file does not support variables, so a dollar sign is escaped. */
+    private static String escapeVariables(String text) {
+        return text.replace("${", "$${");
+    }
+
+    private <T> Optional<T> wrong(String origin, String message) {
+        problems.error("file", origin, message);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,240 @@
+package io.arewealive.core.settings.sources;
+
+import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.ExtensionKeys;
+import io.arewealive.core.settings.keys.Keys;
+import io.arewealive.core.settings.types.ConfigProblems;
+import io.arewealive.core.settings.types.UsualForms;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.commons.configuration2.PropertiesConfiguration;
+import org.apache.commons.configuration2.ex.ConfigurationException;
+import org.apache.commons.configuration2.ex.ConfigurationRuntimeException;
+
+/** A {@code .properties} file in UTF-8, which records the line of each key. */
+final class PropertiesFile {
+
+    private static final int MAX_BYTES = 1 << 20;
+    private static final String WHOLE_FILE = "file";
+
+    /** Settings whose relative paths start from the directory of the file that contains them. */
+    private static final Set<String> PATHS = Set.of(Keys.KEYSTORE.name(), ExtensionKeys.JMX_TRUST.name());
+
+    private final Path file;
+    private final String shownAs;
+    private final ConfigProblems problems;
+
+    PropertiesFile(Path file, String shownAs, ConfigProblems problems) {
+        this.file = file;
+        this.shownAs = shownAs;
+        this.problems = problems;
+    }
+
+    /** Returns the settings of the file; empty if it cannot be read, which is reported as a problem. */
+    Optional<SettingsLayer> read() {
+        return text().flatMap(this::parse);
+    }
+
+    private Optional<String> text() {
+        try {
+            Optional<byte[]> bytes = SmallFile.read(file, MAX_BYTES);
+            if (bytes.isEmpty()) {
+                return unreadable("is larger than 1 MiB, which is too large for a configuration file");
+            }
+            return Optional.of(SmallFile.text(bytes.get()));
+        } catch (CharacterCodingException e) {
+            return unreadable("is not in UTF-8; save it in UTF-8");
+        } catch (NoSuchFileException e) {
+            return unreadable("does not exist; create it or name another file");
+        } catch (IOException e) {
+            return unreadable("cannot be read (" + e + "); check its owner and permissions");
+        }
+    }
+
+    private Optional<SettingsLayer> parse(String text) {
+        var lines = new LineNumbers();
+        var configuration = new PropertiesConfiguration();
+        configuration.setIncludesAllowed(false);
+        configuration.setIOFactory(new PropertiesConfiguration.DefaultIOFactory() {
+            @Override
+            public PropertiesConfiguration.PropertiesReader createPropertiesReader(Reader in) {
+                return new LineNumberingReader(in, lines);
+            }
+        });
+        try {
+            configuration.read(new StringReader(text));
+        } catch (ConfigurationException | ConfigurationRuntimeException | IOException e) {
+            return unreadable(
+                    "cannot be parsed after line " + lines.last()
+                            + ": a backslash starts \\n, \\t, \\\\ or \\u with four hexadecimal digits; write a literal backslash twice");
+        }
+        rejectIncludes(lines);
+        Map<String, List<String>> texts = new TreeMap<>();
+        Map<String, String> places = new TreeMap<>();
+        configuration.getKeys().forEachRemaining(written -> {
+            Object said = configuration.getProperty(written);
+            List<?> all = said instanceof List<?> repeated ? repeated : List.of(String.valueOf(said));
+            for (int i = 0; i < all.size(); i++) {
+                Line line = Line.of(written, String.valueOf(all.get(i)));
+                String place = lines.suffix(written, i);
+                if (!line.key().equals(written) && lines.has(line.key())) {
+                    problems.warn(
+                            line.key(),
+                            shownAs + place,
+                            "is set again in another spelling, which has no effect beside " + shownAs
+                                    + lines.suffix(line.key()) + "; keep one line");
+                } else {
+                    texts.computeIfAbsent(line.key(), any -> new ArrayList<>()).add(anchored(line));
+                    places.merge(line.key(), place, (one, other) -> one + " and " + other);
+                }
+            }
+        });
+        texts.keySet().removeIf(key -> !lines.has(key) && isAmbiguous(key, texts, places));
+        return Optional.of(new SettingsLayer(
+                texts, key -> shownAs + places.getOrDefault(key, lines.suffix(key)), Optional.of(file)));
+    }
+
+    /**
+     * Returns whether only other spellings set a key, and more than once. Earlier versions ignored all such lines, so a file with them must
+     * still be accepted.
+     */
+    private boolean isAmbiguous(String key, Map<String, List<String>> texts, Map<String, String> places) {
+        boolean isRepeated = texts.getOrDefault(key, List.of()).size() > 1;
+        if (isRepeated) {
+            problems.warn(
+                    key,
+                    shownAs + places.get(key),
+                    "is set more than once in other spellings, none of which has an effect; keep one line");
+        }
+        return isRepeated;
+    }
+
+    /** A line of the file, with the setting that it refers to. */
+    private record Line(String key, String text) {
+
+        private static final Pattern ASSIGNMENT = Pattern.compile("(?i)(awa[._][\\w.-]+)\\s*[=:]\\s*(.*)");
+
+        private static final Set<String> SHELLS = Set.of("export", "set", "$env");
+
+        /**
+         * Creates a line. Also accepts the syntax of shells: {@code export NAME=VALUE}, {@code set NAME=VALUE} and {@code $env:NAME=VALUE}.
+         */
+        static Line of(String key, String text) {
+            Matcher exported = ASSIGNMENT.matcher(text);
+            return SHELLS.contains(key.toLowerCase(Locale.ROOT)) && exported.matches()
+                    ? new Line(Catalogue.resolveKey(exported.group(1)), exported.group(2))
+                    : new Line(Catalogue.resolveKey(key), text);
+        }
+    }
+
+    /** Makes relative paths start from the directory of this file, independent of the working directory. */
+    private String anchored(Line line) {
+        String key = line.key();
+        String text = line.text();
+        Path whole = file.toAbsolutePath().normalize();
+        boolean plainPath = PATHS.contains(key) && !text.isBlank() && !References.isIn(text);
+        return plainPath ? References.beside(whole, UsualForms.unquoted(text)) : References.anchored(text, whole);
+    }
+
+    private void rejectIncludes(LineNumbers lines) {
+        for (String key : List.of("include", "includeoptional")) {
+            if (lines.has(key)) {
+                problems.error(
+                        key,
+                        shownAs + lines.suffix(key),
+                        "configuration files cannot include others; put the settings here, or into /etc/awa/NAME.properties");
+            }
+        }
+    }
+
+    private <T> Optional<T> unreadable(String message) {
+        problems.error(WHOLE_FILE, shownAs, message);
+        return Optional.empty();
+    }
+
+    /** The line numbers of each key. */
+    private record LineNumbers(Map<String, List<Integer>> byKey) {
+
+        LineNumbers() {
+            this(new java.util.HashMap<>());
+        }
+
+        void add(String key, int line) {
+            byKey.computeIfAbsent(key, any -> new java.util.ArrayList<>()).add(line);
+        }
+
+        int last() {
+            return byKey.values().stream()
+                    .flatMap(List::stream)
+                    .mapToInt(Integer::intValue)
+                    .max()
+                    .orElse(0);
+        }
+
+        boolean has(String key) {
+            return byKey.containsKey(key);
+        }
+
+        /** Returns the line of one of several values of a key, as a suffix for the file name. */
+        String suffix(String key, int value) {
+            List<Integer> all = byKey.getOrDefault(key, List.of());
+            return value < all.size() ? ":" + all.get(value) : suffix(key);
+        }
+
+        String suffix(String key) {
+            return byKey.getOrDefault(key, List.of()).stream()
+                    .map(line -> ":" + line)
+                    .collect(Collectors.joining(" and "));
+        }
+    }
+
+    /** Records the line on which each key begins. */
+    private static final class LineNumberingReader extends PropertiesConfiguration.PropertiesReader {
+
+        private final LineNumbers lines;
+        private int first;
+
+        LineNumberingReader(Reader in, LineNumbers lines) {
+            super(in);
+            this.lines = lines;
+        }
+
+        @Override
+        public String readLine() throws IOException {
+            String line = super.readLine();
+            if (line != null && first == 0 && !line.isBlank() && !isComment(line.trim())) {
+                first = getLineNumber();
+            }
+            return line;
+        }
+
+        @Override
+        public boolean nextProperty() throws IOException {
+            first = 0;
+            boolean found = super.nextProperty();
+            if (found) {
+                lines.add(getPropertyName(), first);
+            }
+            return found;
+        }
+
+        private static boolean isComment(String line) {
+            return line.startsWith("#") || line.startsWith("!");
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.arewealive.core.settings.sources;
+
+import io.arewealive.core.settings.keys.Keys;
+import io.arewealive.core.settings.types.ConfigProblems;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks that other users cannot read files that contain secrets.
+ *
+ * <p>The mode must be 0600, or 0640 for a file that belongs to root, which is how distribution packages install them. File systems without
+ * modes are not checked.
+ */
+public final class SecretFiles {
+
+    private static final String ROOT = "root";
+    private static final Set<PosixFilePermission> FORBIDDEN_PERMISSIONS = PosixFilePermissions.fromString("----w-rwx");
+
+    private final Map<Path, Use> files = new LinkedHashMap<>();
+
+    /** The setting that refers to the file or is in it, and the origin of the setting. */
+    private record Use(String key, String origin) {}
+
+    public void add(String key, String origin, Path file) {
+        files.putIfAbsent(file.toAbsolutePath().normalize(), new Use(key, origin));
+    }
+
+    public void check(ConfigProblems problems) {
+        files.forEach((file, use) -> {
+            try {
+                PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
+                String owner = attributes.owner().getName();
+                if (isOpen(attributes.permissions(), owner)) {
+                    problems.error(use.key(), use.origin(), describeProblem(file, attributes.permissions(), owner));
+                }
+            } catch (UnsupportedOperationException | IOException e) {
+                // no modes, or no such file, which is reported when the file is read
+            }
+        });
+    }
+
+    public static boolean isOpen(Set<PosixFilePermission> mode, String owner) {
+        return !Collections.disjoint(mode, FORBIDDEN_PERMISSIONS)
+                || (mode.contains(PosixFilePermission.GROUP_READ) && !owner.equals(ROOT));
+    }
+
+    private static String describeProblem(Path file, Set<PosixFilePermission> mode, String owner) {
+        return "is secret, and other users can access " + file + " (mode " + octal(mode) + ", owner " + owner
+                + "): run chmod 600 "
+                + file + ", or set " + Keys.ALLOW_READABLE.name()
+                + "=true if the mode cannot be changed, as on a read-only mount";
+    }
+
+    private static String octal(Set<PosixFilePermission> mode) {
+        int bits = 0;
+        for (char c : PosixFilePermissions.toString(mode).toCharArray()) {
+            bits = bits << 1 | (c == '-' ? 0 : 1);
+        }
+        return String.format(Locale.ROOT, "%04o", bits);
+    }
+}

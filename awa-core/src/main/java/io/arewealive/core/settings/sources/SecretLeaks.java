@@ -1,0 +1,49 @@
+package io.arewealive.core.settings.sources;
+
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.ConfigProblems;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds secrets that also occur in settings that are not secret, where they would be shown. */
+final class SecretLeaks {
+
+    /** Shorter texts may be ordinary words that also occur elsewhere. */
+    private static final int MIN_LENGTH = 8;
+
+    /** A secret of this length does not occur in another text by chance. */
+    private static final int MIN_CONTAINED_LENGTH = 16;
+
+    private final ConfigProblems problems;
+
+    SecretLeaks(ConfigProblems problems) {
+        this.problems = problems;
+    }
+
+    /** Removes such settings, so that no other message can contain them, and reports them. */
+    void removeLeaks(Map<String, SettingValues.Value> texts) {
+        Set<String> secrets = texts.entrySet().stream()
+                .filter(entry -> Catalogue.isSecret(entry.getKey()))
+                .map(entry -> entry.getValue().text())
+                .filter(text -> text.length() >= MIN_LENGTH)
+                .collect(Collectors.toSet());
+        texts.entrySet().removeIf(entry -> {
+            boolean leaks = !Catalogue.isSecret(entry.getKey())
+                    && secrets.stream()
+                            .anyMatch(secret -> isIn(secret, entry.getValue().text()));
+            if (leaks) {
+                problems.error(
+                        entry.getKey(),
+                        entry.getValue().origin(),
+                        "contains the text of a secret and would be shown; set it to something else");
+            }
+            return leaks;
+        });
+    }
+
+    private static boolean isIn(String secret, String text) {
+        return text.equals(secret) || (secret.length() >= MIN_CONTAINED_LENGTH && text.contains(secret));
+    }
+}

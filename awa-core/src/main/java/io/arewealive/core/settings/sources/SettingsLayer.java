@@ -1,0 +1,56 @@
+package io.arewealive.core.settings.sources;
+
+import io.arewealive.core.settings.keys.FormerNames;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The settings of one source.
+ *
+ * @param texts the values of each key; more than one if the source repeats the key
+ * @param origins the position of a key in the source, such as {@code awa.properties:3}
+ * @param file the source, if it is a configuration file
+ */
+record SettingsLayer(Map<String, List<String>> texts, UnaryOperator<String> origins, Optional<Path> file) {
+
+    static SettingsLayer of(Map<String, String> texts, UnaryOperator<String> origins) {
+        Map<String, List<String>> all = new TreeMap<>();
+        texts.forEach((key, text) -> all.put(key, List.of(text)));
+        return new SettingsLayer(all, origins, Optional.empty());
+    }
+
+    Set<String> keys() {
+        return texts.keySet();
+    }
+
+    boolean has(String key) {
+        return texts.containsKey(key);
+    }
+
+    /** Returns the value with its variables not yet replaced; an empty text if the key is not set. */
+    String raw(String key) {
+        return texts.getOrDefault(key, List.of("")).get(0);
+    }
+
+    String origin(String key) {
+        return origins.apply(key);
+    }
+
+    /** Returns the name under which this source sets a key, the current one if it has both. */
+    Optional<String> nameOf(String key) {
+        return Stream.of(FormerNames.current(key), FormerNames.former(key))
+                .filter(this::has)
+                .findFirst();
+    }
+
+    /** Returns whether the source sets the key more than once. */
+    boolean isRepeated(String key) {
+        return texts.getOrDefault(key, List.of()).size() > 1;
+    }
+}

@@ -1,0 +1,243 @@
+package io.arewealive.core.settings.sources;
+
+import io.arewealive.AwaProvider;
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.Keys;
+import io.arewealive.core.settings.types.ConfigProblems;
+import io.arewealive.core.settings.types.Origins;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Reads all sources of settings, in descending order of precedence.
+ *
+ * <p>For the launcher these are options, system properties, environment variables, files and {@code cluster_info.json}. An embedded node
+ * uses only the settings of its builder and the file that the builder names, because anything else on the machine is meant for other
+ * programs.
+ */
+public final class SettingsLayers {
+
+    private static final String LOCAL_FILE = "awa.properties";
+    private static final String NODE_FILE = "node.properties";
+    private static final String CLUSTER_FILE = "cluster.properties";
+
+    private final AwaProvider.Plan plan;
+    private final Sources sources;
+    private final ConfigProblems problems;
+
+    public SettingsLayers(AwaProvider.Plan plan, Sources sources, ConfigProblems problems) {
+        this.plan = plan;
+        this.sources = sources;
+        this.problems = problems;
+    }
+
+    public List<SettingsLayer> read() {
+        List<SettingsLayer> layers = new ArrayList<>(List.of(options()));
+        if (plan.standalone()) {
+            layers.add(systemProperties());
+            layers.add(environment());
+        }
+        files(namedFile(layers)).forEach(path -> file(path).ifPresent(layers::add));
+        if (plan.standalone()) {
+            new ClusterInfo(sources.workingDirectory(), problems).read().ifPresent(layers::add);
+        }
+        return layers;
+    }
+
+    /**
+     * Returns all files in descending order of precedence, each once. The file that {@code awa init} created for the whole cluster lies
+     * next to the named file.
+     */
+    private Set<Path> files(Optional<Path> named) {
+        Set<Path> files = new LinkedHashSet<>();
+        named.map(Path::normalize).ifPresent(files::add);
+        named.map(path -> path.resolveSibling(CLUSTER_FILE).normalize())
+                .filter(Files::exists)
+                .ifPresent(files::add);
+        if (plan.standalone()) {
+            List<String> local = named.isEmpty() ? List.of(LOCAL_FILE, NODE_FILE, CLUSTER_FILE) : List.of(LOCAL_FILE);
+            local.stream()
+                    .map(name -> sources.workingDirectory().resolve(name).normalize())
+                    .filter(Files::exists)
+                    .forEach(files::add);
+            files.addAll(systemFiles());
+        }
+        return files;
+    }
+
+    private SettingsLayer options() {
+        SettingsLayer layer =
+                SettingsLayer.of(plan.settings(), key -> plan.origins().getOrDefault(key, Origins.BUILDER));
+        rejectUnknown(layer);
+        layer.keys().stream().filter(key -> !key.startsWith(Catalogue.PREFIX)).forEach(key -> reject(layer, key));
+        return layer;
+    }
+
+    private SettingsLayer systemProperties() {
+        Map<String, String> texts = new TreeMap<>(sources.systemProperties());
+        texts.keySet().removeIf(key -> !key.startsWith(Catalogue.PREFIX) || Catalogue.isScriptProperty(key));
+        SettingsLayer layer = SettingsLayer.of(texts, Origins::systemProperty);
+        rejectUnknown(layer);
+        layer.keys().forEach(key -> rejectOnCommandLine(layer, key));
+        return layer;
+    }
+
+    /** Rejects secrets in system properties, because those of the launcher are part of its command line. */
+    private void rejectOnCommandLine(SettingsLayer layer, String key) {
+        if (Catalogue.isSecret(key) && !References.isIn(layer.raw(key))) {
+            problems.error(
+                    key,
+                    layer.origin(key),
+                    "is secret, and every user of this machine can read a command line; use ${file:PATH} or ${env:NAME}"
+                            + " there, or a configuration file");
+        }
+    }
+
+    private SettingsLayer environment() {
+        Map<String, String> texts = new TreeMap<>();
+        Map<String, String> origins = new TreeMap<>();
+        var links = new ServiceLinks(sources.environment());
+        sources.environment().forEach((variable, text) -> {
+            if (!variable.startsWith(Catalogue.VARIABLE_PREFIX) || Catalogue.isScriptVariable(variable)) {
+                return;
+            }
+            if (links.has(variable)) {
+                Catalogue.keyOfVariable(variable).ifPresent(key -> warnAboutServiceVariable(variable, key));
+            } else {
+                Catalogue.keyOfVariable(variable)
+                        .ifPresentOrElse(
+                                key -> {
+                                    texts.put(key, text);
+                                    origins.put(key, Origins.variable(variable));
+                                },
+                                () -> warnAboutUnknownVariable(variable));
+            }
+        });
+        texts.values().removeIf(String::isEmpty);
+        return SettingsLayer.of(texts, key -> origins.getOrDefault(key, "environment"));
+    }
+
+    private Optional<Path> namedFile(List<SettingsLayer> layers) {
+        String key = Keys.CONFIG.name();
+        for (SettingsLayer layer : layers) {
+            if (layer.has(key)) {
+                try {
+                    var outside = new Variables(sources, setting -> Optional.empty());
+                    Path file = Keys.CONFIG.type().parse(outside.replace(layer.raw(key), false));
+                    return Optional.of(sources.workingDirectory().resolve(file));
+                } catch (IllegalArgumentException e) {
+                    problems.error(key, layer.origin(key), String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<SettingsLayer> file(Path path) {
+        Path home = sources.workingDirectory();
+        String shownAs = path.startsWith(home) && home.getParent() != null
+                ? home.relativize(path).toString()
+                : path.toString();
+        Optional<SettingsLayer> read = read(path, shownAs);
+        read.ifPresent(layer -> {
+            rejectUnknown(layer);
+            rejectRepeated(layer);
+            if (layer.has(Keys.CONFIG.name())) {
+                problems.error(
+                        Keys.CONFIG.name(),
+                        layer.origin(Keys.CONFIG.name()),
+                        "a configuration file cannot name another one; use the option --config, -Dawa.config or AWA_CONFIG");
+            }
+        });
+        return read;
+    }
+
+    /** Reads a file. The library for this is optional for services that do not use a configuration file. */
+    private Optional<SettingsLayer> read(Path path, String shownAs) {
+        try {
+            return new PropertiesFile(path, shownAs, problems).read();
+        } catch (LinkageError e) {
+            problems.error(
+                    "file",
+                    shownAs,
+                    "cannot be read: the class path lacks the library that reads configuration files (" + e
+                            + "); add org.apache.commons:commons-configuration2");
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the files of the system directory in descending order of precedence: later names override earlier ones, as is usual for such
+     * directories.
+     */
+    private List<Path> systemFiles() {
+        if (!Files.isDirectory(sources.systemDirectory())) {
+            return List.of();
+        }
+        List<Path> files = new ArrayList<>();
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(sources.systemDirectory(), "*.properties")) {
+            found.forEach(files::add);
+        } catch (IOException e) {
+            problems.error(
+                    "file",
+                    sources.systemDirectory().toString(),
+                    "cannot be listed (" + e + "); check its permissions");
+        }
+        files.sort(Collections.reverseOrder());
+        return files;
+    }
+
+    private void rejectUnknown(SettingsLayer layer) {
+        for (String key : layer.keys()) {
+            if (Catalogue.isRetired(key)) {
+                problems.warn(key, layer.origin(key), "has no effect any more; remove it");
+            } else if (key.startsWith(Catalogue.PREFIX) && Catalogue.find(key).isEmpty()) {
+                reject(layer, key);
+            } else if (!key.startsWith(Catalogue.PREFIX)) {
+                Catalogue.findMisspelled(key)
+                        .ifPresent(meant -> problems.warn(
+                                key, layer.origin(key), "is no setting and has no effect; did you mean " + meant));
+            }
+        }
+    }
+
+    private void reject(SettingsLayer layer, String key) {
+        problems.error(key, layer.origin(key), "is not known; the nearest setting is " + Catalogue.nearest(key));
+    }
+
+    private void rejectRepeated(SettingsLayer layer) {
+        for (String key : layer.keys()) {
+            if (layer.isRepeated(key)) {
+                problems.error(key, layer.origin(key), "is set more than once; keep one line");
+            }
+        }
+    }
+
+    private void warnAboutServiceVariable(String variable, String key) {
+        problems.warn(
+                variable,
+                Origins.variable(variable),
+                "is set by Kubernetes for a service of that name, and has no effect on " + key
+                        + "; give the service another name, or set enableServiceLinks: false in the pod");
+    }
+
+    private void warnAboutUnknownVariable(String variable) {
+        String guess = variable.toLowerCase(java.util.Locale.ROOT).replace('_', '.');
+        String nearest = Catalogue.find(Catalogue.nearest(guess))
+                .map(KeySpec::environmentName)
+                .orElse("");
+        problems.warn(
+                variable, Origins.variable(variable), "is not known and has no effect; the nearest one is " + nearest);
+    }
+}

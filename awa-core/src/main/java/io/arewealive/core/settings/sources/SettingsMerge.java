@@ -1,0 +1,111 @@
+package io.arewealive.core.settings.sources;
+
+import io.arewealive.core.settings.keys.Catalogue;
+import io.arewealive.core.settings.keys.FormerNames;
+import io.arewealive.core.settings.keys.KeySpec;
+import io.arewealive.core.settings.keys.SettingValues;
+import io.arewealive.core.settings.types.ConfigProblems;
+import io.arewealive.core.settings.types.Origins;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Merges the layers, the first of which has the highest precedence, and replaces variables by their values. */
+public final class SettingsMerge {
+
+    private final List<SettingsLayer> layers;
+    private final Variables variables;
+    private final ConfigProblems problems;
+
+    public SettingsMerge(List<SettingsLayer> layers, Sources sources, ConfigProblems problems) {
+        this.layers = List.copyOf(layers);
+        this.problems = problems;
+        this.variables = new Variables(sources, this::raw);
+    }
+
+    /** Returns the values of all known settings that are set. An empty value restores the default. */
+    public SettingValues values() {
+        Set<String> keys = new TreeSet<>();
+        for (SettingsLayer layer : layers) {
+            layer.keys().forEach(key -> keys.add(FormerNames.current(key)));
+            warnAboutBothNames(layer);
+        }
+        Map<String, SettingValues.Value> texts = new TreeMap<>();
+        for (String key : keys) {
+            if (Catalogue.find(key).isPresent()) {
+                String origin = origin(key);
+                resolved(key, origin)
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> Catalogue.normalize(key, text))
+                        .ifPresent(text -> texts.put(
+                                key, new SettingValues.Value(text, origin, mayBeSecret(key), hasFormerName(key))));
+            }
+        }
+        new SecretLeaks(problems).removeLeaks(texts);
+        return new SettingValues(texts, problems);
+    }
+
+    private void warnAboutBothNames(SettingsLayer layer) {
+        for (String key : layer.keys()) {
+            layer.nameOf(key)
+                    .filter(current -> !current.equals(key))
+                    .ifPresent(current -> problems.warn(
+                            key,
+                            layer.origin(key),
+                            "is the former name of " + current + ", and has no effect beside it; remove it"));
+        }
+    }
+
+    private boolean hasFormerName(String key) {
+        return top(key).filter(layer -> !layer.has(key)).isPresent();
+    }
+
+    /** Returns whether a value may be a secret: text from a file or the environment may be one, even in a setting that is not secret. */
+    private boolean mayBeSecret(String key) {
+        return Catalogue.isSecret(key) || References.isIn(raw(key).orElse(""));
+    }
+
+    /** Adds all files that contain secrets, even if another layer overrides the value. */
+    public void noteFilesWithSecrets(SecretFiles files, Path workingDirectory) {
+        for (SettingsLayer layer : layers) {
+            layer.keys().stream().filter(Catalogue::isSecret).forEach(key -> {
+                String text = layer.raw(key);
+                References.files(text, workingDirectory).forEach(file -> files.add(key, layer.origin(key), file));
+                if (!text.isBlank() && !References.isIn(text)) {
+                    layer.file().ifPresent(file -> files.add(key, layer.origin(key), file));
+                }
+            });
+        }
+    }
+
+    /** Returns the value of one setting, regardless of all others; empty if it is not set or its variables cannot be resolved. */
+    public Optional<String> only(String key) {
+        return resolved(key, origin(key)).filter(text -> !text.isEmpty()).map(text -> Catalogue.normalize(key, text));
+    }
+
+    private Optional<String> resolved(String key, String origin) {
+        try {
+            return Optional.of(variables.replace(References.unquoted(raw(key).orElse("")), Catalogue.isSecret(key)));
+        } catch (IllegalArgumentException e) {
+            problems.error(key, origin, String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> raw(String key) {
+        return top(key).flatMap(layer -> layer.nameOf(key).map(layer::raw))
+                .or(() -> Catalogue.find(key).flatMap(KeySpec::defaultText));
+    }
+
+    private String origin(String key) {
+        return top(key).flatMap(layer -> layer.nameOf(key).map(layer::origin)).orElse(Origins.DEFAULT);
+    }
+
+    private Optional<SettingsLayer> top(String key) {
+        return layers.stream().filter(layer -> layer.nameOf(key).isPresent()).findFirst();
+    }
+}

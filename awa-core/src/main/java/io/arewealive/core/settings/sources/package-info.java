@@ -1,0 +1,5 @@
+/** Reads settings from files, the environment and the previous start, and merges them. */
+@NullMarked
+package io.arewealive.core.settings.sources;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,40 @@
+package io.arewealive.core.settings.types;
+
+import io.arewealive.core.base.files.SmallFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The location of the cluster's keys, and their password if it is not set. The file names are those that {@code awa init} uses. */
+public record KeystoreSettings(Path file) {
+
+    private static final String FILE = "cluster.p12";
+    private static final String PASSWORD_SUFFIX = ".password";
+    private static final int MAX_PASSWORD_BYTES = 64 << 10;
+
+    /** Returns the keystore at a path, which is the file itself or its directory. */
+    public static KeystoreSettings at(Path place) {
+        return new KeystoreSettings(Files.isDirectory(place) ? place.resolve(FILE) : place);
+    }
+
+    /** Returns the file next to the keystore that contains the password: {@code cluster.password} for {@code cluster.p12}. */
+    public Path passwordFile() {
+        String name = file.getFileName().toString();
+        int dot = name.lastIndexOf('.');
+        return file.resolveSibling((dot > 0 ? name.substring(0, dot) : name) + PASSWORD_SUFFIX);
+    }
+
+    /** Returns the password from that file; empty if there is no readable file. */
+    public Optional<String> password() {
+        try {
+            Path beside = passwordFile();
+            return Files.isReadable(beside) && Files.size(beside) <= MAX_PASSWORD_BYTES
+                    ? Optional.of(
+                            SmallFile.lenientText(Files.readAllBytes(beside)).replaceFirst("\\R\\z", ""))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.arewealive.core.settings.types;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Parses lists in settings. */
+public final class ListText {
+
+    private ListText() {}
+
+    /** Returns the elements of a comma-separated list. An escaped comma is part of the element; empty elements are dropped. */
+    public static List<String> split(String text) {
+        return ValueTypes.split(text);
+    }
+
+    /**
+     * Returns the elements of a list of {@code NAME=VALUE}.
+     *
+     * @throws IllegalArgumentException if an element has another form; the message names it
+     */
+    public static Map<String, String> pairs(String text) {
+        Map<String, String> pairs = new TreeMap<>();
+        for (String each : split(text)) {
+            int equals = each.indexOf('=');
+            if (equals < 1) {
+                throw new IllegalArgumentException("\"" + each + "\" must be NAME=VALUE");
+            }
+            pairs.put(each.substring(0, equals), each.substring(equals + 1));
+        }
+        return pairs;
+    }
+}
