@@ -1,6 +1,12 @@
 package io.arewealive.core.network;
 
-import io.arewealive.core.network.SendQueues.Limits;
+import io.arewealive.core.network.frames.FrameCodec;
+import io.arewealive.core.network.frames.FrameLink;
+import io.arewealive.core.network.frames.FramePort;
+import io.arewealive.core.network.frames.SendQueues;
+import io.arewealive.core.network.frames.SendQueues.Limits;
+import io.arewealive.core.network.peers.PeerAddress;
+import io.arewealive.core.network.setup.ChannelThreads;
 import io.arewealive.node.NodeId;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

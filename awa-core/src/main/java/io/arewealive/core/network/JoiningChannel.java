@@ -1,5 +1,6 @@
 package io.arewealive.core.network;
 
+import io.arewealive.core.network.setup.ConfiguredStack;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jgroups.Address;

@@ -1,7 +1,13 @@
 package io.arewealive.core.network;
 
-import io.arewealive.core.network.ChannelOptions.Advertised;
-import io.arewealive.core.network.ChannelOptions.Listen;
+import io.arewealive.core.network.peers.CancellableGms;
+import io.arewealive.core.network.peers.SuspicionProtocol;
+import io.arewealive.core.network.setup.ChannelOptions;
+import io.arewealive.core.network.setup.ChannelOptions.Advertised;
+import io.arewealive.core.network.setup.ChannelOptions.Listen;
+import io.arewealive.core.network.setup.ChannelThreads;
+import io.arewealive.core.network.setup.ChannelTiming;
+import io.arewealive.core.network.transport.TcpTransport;
 import io.arewealive.core.security.OwnAddress;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -20,7 +26,7 @@ import org.jgroups.stack.LargestWinningPolicy;
 import org.jgroups.stack.Protocol;
 
 /** Configures the JGroups protocols; comments give the reasons for values that differ from the defaults. */
-final class ProtocolStack {
+public final class ProtocolStack {
 
     private static final int ADDITIONAL_PORTS = 9;
     private static final int MAX_WORKERS = 64;
@@ -38,7 +44,7 @@ final class ProtocolStack {
     }
 
     /** Applies the settings that all transports have in common. */
-    static void configure(TP transport, ChannelThreads threads) {
+    public static void configure(TP transport, ChannelThreads threads) {
         transport.useVirtualThreads(false);
         transport.setThreadFactory(threads);
         transport

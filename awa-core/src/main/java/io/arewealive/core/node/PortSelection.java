@@ -1,7 +1,7 @@
 package io.arewealive.core.node;
 
 import io.arewealive.StartException;
-import io.arewealive.core.network.ChannelOptions;
+import io.arewealive.core.network.setup.ChannelOptions;
 import io.arewealive.core.security.OwnAddress;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.types.HostPort;

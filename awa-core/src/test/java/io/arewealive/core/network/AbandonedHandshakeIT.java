@@ -3,6 +3,7 @@ package io.arewealive.core.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.arewealive.core.network.transport.HandshakeErrors;
 import io.arewealive.core.node.TestKeys;
 import io.arewealive.core.security.ClusterKeys;
 import java.io.IOException;

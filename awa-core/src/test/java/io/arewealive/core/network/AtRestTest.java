@@ -3,6 +3,9 @@ package io.arewealive.core.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.network.peers.PeerAddress;
+import io.arewealive.core.network.peers.PeerDiscovery;
+import io.arewealive.core.network.peers.ViewMode;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

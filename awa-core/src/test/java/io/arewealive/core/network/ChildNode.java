@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.network.setup.ChannelOptions;
 import io.arewealive.node.NodeId;
 import io.arewealive.testkit.Processes;
 import java.io.BufferedReader;

@@ -3,6 +3,7 @@ package io.arewealive.core.network;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.network.setup.ChannelTiming;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.network.setup.ChannelOptions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

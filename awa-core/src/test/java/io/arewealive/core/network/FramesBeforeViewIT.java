@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.network.setup.ChannelOptions;
 import io.arewealive.testkit.Ports;
 import java.time.Duration;
 import java.util.List;

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.network.setup.ChannelOptions;
+import io.arewealive.core.network.setup.ChannelTiming;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

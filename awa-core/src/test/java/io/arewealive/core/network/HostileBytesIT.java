@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.network.transport.PacketReader;
 import io.arewealive.testkit.Ports;
 import java.io.DataOutputStream;
 import java.io.IOException;

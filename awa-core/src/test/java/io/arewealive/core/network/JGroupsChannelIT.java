@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.StartException;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.network.setup.ChannelOptions;
+import io.arewealive.core.network.setup.ChannelTiming;
 import io.arewealive.testkit.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;

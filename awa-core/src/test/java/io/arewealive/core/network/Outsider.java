@@ -2,6 +2,9 @@ package io.arewealive.core.network;
 
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.WireWriter;
+import io.arewealive.core.network.frames.Frame;
+import io.arewealive.core.network.frames.FrameCodec;
+import io.arewealive.core.network.frames.FramePort;
 import io.arewealive.node.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -247,7 +250,7 @@ public final class Outsider implements AutoCloseable {
     }
 
     /** A packet as JGroups sends it, to all. */
-    static byte[] packet(Message message) throws IOException {
+    public static byte[] packet(Message message) throws IOException {
         ByteArrayDataOutputStream out = new ByteArrayDataOutputStream();
         out.writeShort(Version.version);
         out.writeByte(2); // to all

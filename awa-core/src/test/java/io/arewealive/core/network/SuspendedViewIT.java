@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.network.transport.TcpTransport;
 import io.arewealive.node.NodeId;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;

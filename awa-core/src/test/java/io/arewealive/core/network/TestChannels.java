@@ -1,6 +1,8 @@
 package io.arewealive.core.network;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.network.setup.ChannelOptions;
+import io.arewealive.core.network.setup.ChannelTiming;
 import io.arewealive.node.NodeId;
 import io.arewealive.testkit.Ports;
 import java.util.ArrayList;

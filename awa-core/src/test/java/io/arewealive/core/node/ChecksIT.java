@@ -13,7 +13,7 @@ import io.arewealive.check.CheckSeal;
 import io.arewealive.check.CheckStatus;
 import io.arewealive.check.CheckTerms;
 import io.arewealive.core.monitoring.check.CheckDefinition;
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.core.process.Hostile;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.Awa;
 import io.arewealive.command.Outcome;
 import io.arewealive.config.ConfigException;
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.node.ChangesSince;
 import io.arewealive.node.NodeChange;
 import io.arewealive.status.ClusterStatus;

@@ -3,7 +3,7 @@ package io.arewealive.core.node;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.failover.Schedule;
 import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.testkit.Processes;

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.StartException;
 import io.arewealive.command.Outcome;
-import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.core.network.Outsider;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;

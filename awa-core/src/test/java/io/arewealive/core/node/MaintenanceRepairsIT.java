@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.arewealive.Awa;
 import io.arewealive.check.CheckTerms;
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Section;
 import java.nio.file.Files;

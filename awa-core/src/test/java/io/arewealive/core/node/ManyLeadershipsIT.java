@@ -3,7 +3,7 @@ package io.arewealive.core.node;
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.failover.LeadershipOptions;
 import java.nio.file.Path;
 import java.util.List;

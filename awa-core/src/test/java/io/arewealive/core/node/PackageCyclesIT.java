@@ -9,7 +9,7 @@ import io.arewealive.Awa;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.kv.KvValue;
 import io.arewealive.status.Section;

@@ -8,7 +8,7 @@ import io.arewealive.Awa;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageRecords;
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.PackageChange;

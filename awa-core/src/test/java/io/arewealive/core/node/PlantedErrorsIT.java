@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.command.Outcome;
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.core.storage.log.Disk;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;

@@ -4,7 +4,7 @@ import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.Awa;
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.failover.Leadership;
 import io.arewealive.kv.KvLease;
 import io.arewealive.kv.ReadException;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.ask.Answer;
 import io.arewealive.ask.Requests;
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

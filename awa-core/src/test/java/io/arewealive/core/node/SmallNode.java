@@ -2,7 +2,7 @@ package io.arewealive.core.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.testkit.LoopbackOnly;
 import java.io.BufferedReader;
 import java.io.IOException;

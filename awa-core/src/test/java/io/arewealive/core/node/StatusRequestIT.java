@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.step.StatusCodec;
-import io.arewealive.core.network.ChannelOptions.Transport;
 import io.arewealive.core.network.Outsider;
-import io.arewealive.core.network.StatusClient;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
+import io.arewealive.core.network.transport.StatusClient;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.event.Event;

@@ -2,8 +2,8 @@ package io.arewealive.core.node;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaProvider;
-import io.arewealive.core.network.ChannelOptions;
 import io.arewealive.core.network.Cuts;
+import io.arewealive.core.network.setup.ChannelOptions;
 import io.arewealive.core.settings.ConfigLoader;
 import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.core.storage.log.Disk;

@@ -4,7 +4,7 @@ import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.arewealive.core.network.ChannelOptions.Transport;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvListener;
 import io.arewealive.testkit.Ports;

@@ -3,7 +3,7 @@ package io.arewealive.standalone.elsewhere;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.step.StatusCodec;
-import io.arewealive.core.network.StatusClient;
+import io.arewealive.core.network.transport.StatusClient;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.status.ClusterStatus;
 import java.io.IOException;

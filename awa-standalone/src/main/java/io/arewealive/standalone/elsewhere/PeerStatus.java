@@ -1,6 +1,6 @@
 package io.arewealive.standalone.elsewhere;
 
-import io.arewealive.core.network.StatusClient;
+import io.arewealive.core.network.transport.StatusClient;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.standalone.system.Installation;

@@ -14,7 +14,7 @@ public interface Probe {
     /** Only returns information. */
     String answer();
 
-    /** LeaderActions. */
+    /** Acts. */
     String act();
 
     /** The implementation. */

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.step.StatusCodec;
-import io.arewealive.core.network.StatusClient;
+import io.arewealive.core.network.transport.StatusClient;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;

@@ -16,12 +16,12 @@ class LibraryFilterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "WARN,  io.arewealive.core.network.CancellableGms, WARN,  JOIN sent to db-1 timed out,  DENY",
+        "WARN,  io.arewealive.core.network.peers.CancellableGms, WARN,  JOIN sent to db-1 timed out,  DENY",
         "WARN,  org.jgroups.protocols.TP,              WARN,  no physical address,          DENY",
         "WARN,  org.jgroups.protocols.TP,              ERROR, out of memory,                NEUTRAL",
         "WARN,  io.arewealive.core.network.ManagedChannel,    WARN,  node={} could not join: {},   NEUTRAL",
         "WARN,  io.arewealive.core.runtime.LogWriter,     WARN,  anything,                     NEUTRAL",
-        "DEBUG, io.arewealive.core.network.CancellableGms, WARN,  JOIN sent to db-1 timed out,  NEUTRAL"
+        "DEBUG, io.arewealive.core.network.peers.CancellableGms, WARN,  JOIN sent to db-1 timed out,  NEUTRAL"
     })
     void dropsInternalMessagesOfJGroupsUnlessDebugging(
             String level, String logger, String eventLevel, String message, FilterReply reply) {

@@ -202,7 +202,7 @@ public final class NodeMachine {
     /**
      * Processes inputs and returns the resulting effects in order.
      *
-     * @param inputs in the order of their joinOptions
+     * @param inputs in the order of their arrival
      * @param lateNanos how much later than its requested deadline this step runs; 0 if it is on time
      */
     public List<Effect> step(List<Input> inputs, Now now, long lateNanos) {

@@ -1,0 +1,50 @@
+package io.arewealive.core.network.frames;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jgroups.Address;
+import org.jgroups.Message;
+import org.jgroups.util.MaxOneThreadPerSender;
+import org.jgroups.util.MessageBatch;
+
+/**
+ * Passes frames up on the thread that has read them, so a busy pool cannot delay them and the order of each sender is preserved.
+ *
+ * <p>Other messages of members are processed by JGroups, which keeps a queue per sender until the view changes; non-members get no queue.
+ * Tests isolate nodes here, because all received messages pass this class.
+ */
+public final class FramePolicy extends MaxOneThreadPerSender {
+
+    private volatile Predicate<Address> audible = sender -> true;
+    private volatile Set<Address> members = Set.of();
+
+    /** Accepts only messages from these addresses from now on. */
+    public void acceptOnly(Predicate<Address> senders) {
+        audible = senders;
+    }
+
+    @Override
+    public boolean process(Message message, boolean oob) {
+        Address sender = message.getSrc();
+        if (sender == null || !audible.test(sender)) {
+            return false;
+        }
+        if (FramePort.isFrame(message)) {
+            tp.getUpProtocol().up(message);
+            return true;
+        }
+        return super.process(message, oob || !members.contains(sender));
+    }
+
+    @Override
+    public void viewChange(List<Address> view) {
+        members = Set.copyOf(view);
+        super.viewChange(view);
+    }
+
+    @Override
+    public boolean process(MessageBatch batch, boolean oob) {
+        return audible.test(batch.sender()) && super.process(batch, oob);
+    }
+}

@@ -1,0 +1,53 @@
+package io.arewealive.core.network.frames;
+
+import io.arewealive.core.base.wire.Bytes;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jgroups.Address;
+
+/** Receives the events of the protocols in this package. Called on JGroups threads. */
+public interface ProtocolListener {
+
+    /** Called with data that starts like a frame. */
+    void frame(Address from, byte[] data, int offset, int length);
+
+    /** Called when the physical address of a node has become known. */
+    void addressKnown(Address address);
+
+    /** Called when another node has sent a discovery request to this one. */
+    void discoveryRequested(Address caller);
+
+    /**
+     * Called while the view is suspended for a peer that has asked for a view, or to which this node has connected. The peer may know neither this
+     * node nor its cluster.
+     */
+    void greetingNeeded(Address peer);
+
+    /** Called when a peer has connected, before its handshake. */
+    void connectionAccepted();
+
+    /** Called when the connection to a member has ended. */
+    void connectionClosed(Address member);
+
+    /** Called with the configured peer addresses that lead to this node itself. */
+    void ownAddressesFound(Set<String> addresses);
+
+    /** Called with the configured peer addresses whose host names currently cannot be resolved. */
+    void unresolvedNamesChanged(Set<String> addresses);
+
+    /** Called with the number of hosts to which a configured peer address resolves, when it has changed. */
+    default void nameResolved(String address, int hosts) {}
+
+    /** Called when the membership rejects this node, because another process with its id is a member. */
+    void duplicateNodeFound(String message);
+
+    /** Returns the encoded status for a client at this address that is not a node; empty if it gets none. */
+    Optional<Bytes> encodedStatus(String from, UUID clusterId);
+
+    /** Called with the exit proof of a process that is said to have ended; it has not been verified. */
+    void exitNoticeReceived(String secret);
+
+    /** Called when received data is rejected. */
+    void refused(String from, String why);
+}

@@ -1,0 +1,98 @@
+package io.arewealive.core.network.peers;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jgroups.Address;
+import org.jgroups.Message;
+import org.jgroups.View;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.logging.Log;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.GmsImpl;
+import org.jgroups.protocols.pbcast.JoinRsp;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JGroups membership protocol, extended so that joining can be cancelled, because a closing channel need not wait for responses, and so
+ * that duplicate nodes are rejected.
+ */
+public final class CancellableGms extends GMS {
+
+    private final AtomicBoolean joinCancelled = new AtomicBoolean();
+    private volatile Optional<DuplicateNodes> duplicateNodes = Optional.empty();
+    private volatile Consumer<String> rejectionListener = why -> {};
+
+    public CancellableGms() {
+        setId(ClassConfigurator.getProtocolId(GMS.class));
+    }
+
+    /** Rejects nodes that use the id of a running member, and reports when this node itself is rejected. */
+    public void rejectDuplicates(DuplicateNodes others, Consumer<String> onRefusal) {
+        duplicateNodes = Optional.of(others);
+        rejectionListener = onRefusal;
+    }
+
+    /** Used by the roles of the protocol, which warn of each repeated attempt to join. AWA itself reports a node that cannot join. */
+    @Override
+    public Log getLog() {
+        return (Log) Proxy.newProxyInstance(
+                Log.class.getClassLoader(), new Class<?>[] {Log.class}, (proxy, method, arguments) -> {
+                    Method target = method.getName().equals("warn")
+                            ? Log.class.getMethod("debug", method.getParameterTypes())
+                            : method;
+                    return target.invoke(log, arguments);
+                });
+    }
+
+    /** Makes a join in progress end without a view. */
+    public void cancelJoin() {
+        joinCancelled.set(true);
+    }
+
+    /** Ignores requests while this node has no view, for which JGroups would log warnings. */
+    @Override
+    protected void process(Collection<GmsImpl.Request> requests) {
+        if (view != null) {
+            super.process(requests);
+        }
+    }
+
+    /**
+     * Rejects duplicate nodes. If this node itself is rejected, it keeps trying to join for a while, because its previous process may not
+     * have been removed yet.
+     */
+    @Override
+    protected @Nullable Object handle(GmsHeader header, Message message) {
+        if (header.getType() == GmsHeader.JOIN_REQ && isRejected(header.getMember())) {
+            return null;
+        }
+        if (header.getType() == GmsHeader.JOIN_RSP) {
+            JoinRsp answer = readJoinRsp(message.getArray(), message.getOffset(), message.getLength());
+            if (answer != null && answer.getFailReason() != null) {
+                rejectionListener.accept(answer.getFailReason());
+                return null;
+            }
+        }
+        return super.handle(header, message);
+    }
+
+    private boolean isRejected(Address newcomer) {
+        View current = view;
+        if (current == null) {
+            return false;
+        }
+        Optional<String> objection =
+                duplicateNodes.flatMap(each -> each.rejectionReason(newcomer, current.getMembers(), local_addr));
+        objection.ifPresent(why -> sendJoinResponse(new JoinRsp(why), newcomer));
+        return objection.isPresent();
+    }
+
+    @Override
+    public boolean isLeaving() {
+        return super.isLeaving() || (joinCancelled.get() && view == null);
+    }
+}

@@ -1,0 +1,92 @@
+package io.arewealive.core.network.transport;
+
+import io.arewealive.core.network.peers.NodeAddress;
+import io.arewealive.node.NodeId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jgroups.Address;
+
+/**
+ * Tracks which connections belong to members of the view, and closes those of lost nodes.
+ *
+ * <p>The connection to a node that has left the view is closed only if this node considers it lost, too: the view may come from a node that receives
+ * less, and other nodes take a closed connection as a hint that the process has ended. Thread-safe.
+ */
+final class MemberConnections {
+    private final Connections connections;
+    private final Set<Address> current = new HashSet<>();
+    private final Set<Address> former = new HashSet<>();
+    private volatile Set<NodeId> lost = Set.of();
+
+    /** The connections of a transport. A peer is the physical address at which another process listens. */
+    interface Connections {
+        /** Returns the peers of the members of the view, as far as they are known. */
+        List<Address> memberPeers();
+
+        /** Returns the logical addresses of all processes that are known to have listened at a peer. */
+        Set<Address> addressesAt(Address peer);
+
+        /** Returns the peers at which processes of these nodes are known to have listened. */
+        List<Address> peersOf(Set<NodeId> nodes);
+
+        boolean isConnectedTo(Address peer);
+
+        /** Closes the connection and drops the packets that wait for it. */
+        void disconnect(Address peer);
+    }
+
+    MemberConnections(Connections connections) {
+        this.connections = connections;
+    }
+
+    synchronized boolean isMember(Address peer) {
+        return current.contains(peer);
+    }
+
+    /** Call after a change of the view, or of the peer of a member. */
+    void update() {
+        synchronized (this) {
+            former.addAll(current);
+            current.clear();
+            current.addAll(connections.memberPeers());
+            former.removeAll(current);
+        }
+        takeLost().forEach(connections::disconnect);
+    }
+
+    /** Replaces the nodes that this node considers lost, and returns those that are new among them. Closes nothing. */
+    Set<NodeId> setLost(Set<NodeId> nodes) {
+        Set<NodeId> added = new HashSet<>(nodes);
+        added.removeAll(lost);
+        lost = Set.copyOf(nodes);
+        return added;
+    }
+
+    /**
+     * Closes the connections to lost nodes, which would otherwise stall until the next retransmission of TCP, long after the network has healed.
+     * That includes members of the view: they stay in it as long as its coordinator reaches them.
+     */
+    void closeLost(Set<NodeId> newlyLost) {
+        Set<Address> gone = new HashSet<>(takeLost());
+        connections.peersOf(newlyLost).stream()
+                .filter(peer -> areAllLost(peer) || !connections.isConnectedTo(peer))
+                .forEach(gone::add);
+        gone.forEach(connections::disconnect);
+    }
+
+    private synchronized List<Address> takeLost() {
+        List<Address> gone = new ArrayList<>(former);
+        gone.removeIf(peer -> !areAllLost(peer) && connections.isConnectedTo(peer));
+        gone.forEach(former::remove);
+        return gone;
+    }
+
+    private boolean areAllLost(Address peer) {
+        return connections.addressesAt(peer).stream()
+                .allMatch(address -> NodeAddress.of(address)
+                        .filter(found -> lost.contains(found.node()))
+                        .isPresent());
+    }
+}

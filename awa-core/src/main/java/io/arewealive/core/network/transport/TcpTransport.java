@@ -1,0 +1,545 @@
+package io.arewealive.core.network.transport;
+
+import io.arewealive.core.consensus.liveness.Ring;
+import io.arewealive.core.consensus.step.RefusalCause;
+import io.arewealive.core.network.frames.FramePolicy;
+import io.arewealive.core.network.frames.FramePort;
+import io.arewealive.core.network.frames.ProtocolListener;
+import io.arewealive.core.network.frames.SendQueues;
+import io.arewealive.core.network.frames.SendQueues.Limits;
+import io.arewealive.core.network.peers.NodeAddress;
+import io.arewealive.core.network.peers.PeerDiscovery;
+import io.arewealive.core.network.peers.TableRoutes;
+import io.arewealive.core.network.peers.ViewMode;
+import io.arewealive.core.network.setup.ChannelThreads;
+import io.arewealive.core.security.ClusterKeys;
+import io.arewealive.node.NodeId;
+import java.io.DataInput;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Event;
+import org.jgroups.Message;
+import org.jgroups.PhysicalAddress;
+import org.jgroups.View;
+import org.jgroups.annotations.ManagedOperation;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.PingHeader;
+import org.jgroups.protocols.TCPPING;
+import org.jgroups.protocols.TP;
+import org.jgroups.protocols.TpHeader;
+import org.jgroups.stack.IpAddress;
+import org.jgroups.util.NameCache;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A TCP transport with one connection between any two nodes.
+ *
+ * <p>Differences from the TCP transport of JGroups: the sender never blocks, because each destination has a bounded queue for everything
+ * that is sent; the end of a connection is reported to the channel and not to the membership; connections of non-members survive a change
+ * of the view; incoming data is validated before it is parsed.
+ */
+public final class TcpTransport extends TP
+        implements NodeServer.Uplink, InboundPackets.Receiver, MemberConnections.Connections {
+
+    private static final Limits QUEUE = new Limits(4_096, 16L << 20, 4_096);
+    private static final int MAX_SENDER_THREADS = 512;
+    private static final int MAX_HANDSHAKE_THREADS = 32;
+    private static final int MAX_NON_MEMBER_ADDRESSES = 1_024;
+
+    /**
+     * How many times longer a handshake may take without a view. After a partition many nodes need new connections at once. A handshake that times
+     * out on a busy host has used its CPU time and is repeated, which can keep the host overloaded for ever.
+     */
+    private static final int LARGE_CLUSTER_PATIENCE = 10;
+
+    /** Without a view, a connection is closed when it has been idle for between one and two of these intervals. */
+    public static final Duration IDLE_INTERVAL = Duration.ofSeconds(12);
+
+    private static final short DISCOVERY = ClassConfigurator.getProtocolId(TCPPING.class);
+
+    private final String nodeName;
+    private final ProtocolListener uplink;
+    private final Optional<ClusterKeys> keys;
+    private final TableRoutes routes;
+    private final ThreadPoolExecutor senders;
+    private final ThreadPoolExecutor handshakeThreads;
+    private final SendQueues<PhysicalAddress> queues;
+    private final RestingTimer restingTimer;
+    private final NonMemberLimits nonMemberLimits = new NonMemberLimits(this::afterPeriod);
+    private final ViewMode viewMode;
+    private final InboundPackets inbound;
+    private final MemberConnections memberConnections = new MemberConnections(this);
+    private NodeConnection.DialOptions dialOptions;
+    private volatile Consumer<PhysicalAddress> connectListener = address -> {};
+
+    private volatile Optional<NodeServer> server = Optional.empty();
+    private volatile boolean closing;
+    private volatile boolean isSenior = true;
+
+    public TcpTransport(
+            ProtocolListener uplink,
+            ChannelThreads threads,
+            FramePolicy policy,
+            Optional<ClusterKeys> keys,
+            TableRoutes routes,
+            ViewMode viewMode,
+            Consumer<PhysicalAddress> unreachable) {
+        this.routes = routes;
+        this.viewMode = viewMode;
+        this.nodeName = threads.nodeName();
+        this.keys = keys;
+        dialOptions = new NodeConnection.DialOptions(null, 0, () -> 0, keys);
+        message_processing_policy = null;
+        msg_processing_policy = policy;
+        this.uplink = uplink;
+        inbound = new InboundPackets(this, nonMemberLimits, uplink::refused);
+        senders = threads.pool("send", MAX_SENDER_THREADS);
+        handshakeThreads = threads.pool("handshake", MAX_HANDSHAKE_THREADS);
+        queues = new SendQueues<>(senders, QUEUE, this::write, unreachable);
+        restingTimer = new RestingTimer(thread_pool, threads, threads::nowNanos);
+        timer = restingTimer;
+    }
+
+    /** Sets the local address and the timeouts for outbound connections. Must be called before the start. */
+    public void dialling(@Nullable InetAddress from, int connectMillis, int readMillis) {
+        dialOptions = new NodeConnection.DialOptions(
+                from,
+                connectMillis,
+                () -> viewMode.isSuspended() ? LARGE_CLUSTER_PATIENCE * readMillis : readMillis,
+                keys);
+    }
+
+    /** Returns the number of packets that were dropped because their destination did not accept them. */
+    public long dropped() {
+        return queues.dropped();
+    }
+
+    /** Sets the listener that is called when a packet has needed a new connection. */
+    public void onConnect(Consumer<PhysicalAddress> listener) {
+        connectListener = listener;
+    }
+
+    /**
+     * Lets discovery, merging and retransmission run at their normal intervals for a while, unless this node is a junior member of a large
+     * view. The senior members suffice to find other nodes.
+     */
+    public void wakeTimerIfSenior() {
+        if (isSenior && !viewMode.isSuspended()) {
+            restingTimer.wake();
+        }
+    }
+
+    /** Returns the port that this node listens on, or 0 before the start. */
+    public int listeningPort() {
+        return server.map(NodeServer::port).orElse(0);
+    }
+
+    /** Returns whether connecting to this address from this machine reaches this node: it listens there, or advertises the address. */
+    public boolean isSelf(IpAddress address) {
+        return address.equals(local_physical_addr)
+                || (address.getPort() == listeningPort() && listensAt(address.getIpAddress()));
+    }
+
+    private boolean listensAt(InetAddress address) {
+        try {
+            return address.equals(bind_addr)
+                    || (bind_addr.isAnyLocalAddress()
+                            && (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null));
+        } catch (SocketException e) {
+            return false;
+        }
+    }
+
+    /** Returns whether nothing listens any longer at the previous address of a node that has been restarted. */
+    public boolean isGone(Address former, Address latest) {
+        PhysicalAddress place = logical_addr_cache.get(former);
+        return place == null || place.equals(logical_addr_cache.get(latest)) || !isConnectedTo(place);
+    }
+
+    /** Returns whether there is a connection to the last known address of a member. */
+    public boolean isConnected(Address member) {
+        PhysicalAddress place = logical_addr_cache.get(member);
+        return place != null && isConnectedTo(place);
+    }
+
+    /** Returns the physical address of a member, for messages. */
+    public String describeAddress(Address member) {
+        PhysicalAddress place =
+                Objects.equals(member, local_addr) ? getPhysicalAddress() : logical_addr_cache.get(member);
+        return place == null ? "an address that is not known yet" : place.toString();
+    }
+
+    /** Waits until the queues are empty, but at most for the given number of rounds. */
+    public void flush(int rounds, int millis) {
+        for (int i = 0; i < rounds && !queues.isIdle(); i++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+    }
+
+    /** Closes all connections immediately, even if other threads wait for them. */
+    public void closeNow() {
+        closing = true;
+        queues.clear();
+        server.ifPresent(NodeServer::close);
+        senders.shutdownNow();
+        handshakeThreads.shutdownNow();
+    }
+
+    @Override
+    public void sendUnicast(PhysicalAddress destination, byte[] data, int offset, int length) {
+        queues.offer(destination, ByteBuffer.wrap(data, offset, length));
+    }
+
+    @Override
+    public boolean supportsMulticasting() {
+        return false;
+    }
+
+    /** Required by JGroups 5.4. */
+    public String getInfo() {
+        return "listens at " + server.map(NodeServer::localAddress).orElse(null);
+    }
+
+    /** Also updates the set of connections that belong to members when the view changes. */
+    @Override
+    public Object down(Event event) {
+        Object result = super.down(event);
+        if (event.getType() == Event.VIEW_CHANGE) {
+            View changed = event.getArg();
+            isSenior = changed.size() <= Ring.MAX_SMALL_CLUSTER
+                    || changed.getMembers().indexOf(local_addr) < PeerDiscovery.CALLERS;
+            wakeTimerIfSenior();
+            memberConnections.update();
+        }
+        return result;
+    }
+
+    @Override
+    protected boolean addPhysicalAddressToCache(Address address, PhysicalAddress place, boolean overwrite) {
+        boolean isNew = super.addPhysicalAddressToCache(address, place, overwrite);
+        if (isNew) {
+            evictNonMembers();
+        }
+        if (members.contains(address) && !isMember(place)) {
+            memberConnections.update(); // the address of a new member often arrives after the view
+        }
+        if (isNew && !Objects.equals(address, local_addr)) {
+            uplink.addressKnown(address);
+        }
+        return isNew;
+    }
+
+    /** Removes non-members from the address caches of JGroups, which otherwise keep them until the view changes. */
+    private void evictNonMembers() {
+        Set<Address> known = logical_addr_cache.keySet();
+        if (known.size() > members.size() + MAX_NON_MEMBER_ADDRESSES) {
+            Set<Address> nonMembers = new HashSet<>(known);
+            nonMembers.removeAll(members);
+            nonMembers.remove(local_addr);
+            logical_addr_cache.removeAll(nonMembers, true);
+            NameCache.removeAll(nonMembers);
+        }
+    }
+
+    /** Drops messages to a destination whose physical address is unknown, and requests that address. JGroups would also log a warning. */
+    @Override
+    protected void sendTo(Address destination, byte[] data, int offset, int length) {
+        Optional<NodeId> anyStart = routes.isUsed() ? anyStartOf(destination) : Optional.empty();
+        if (anyStart.isPresent()) {
+            byte[] packet = Arrays.copyOfRange(data, offset, offset + length);
+            routes.withAddressOf(anyStart.get(), row -> sendUnicast(row, packet, 0, length));
+            return;
+        }
+        PhysicalAddress place =
+                destination instanceof PhysicalAddress physical ? physical : getPhysicalAddressFromCache(destination);
+        if (place != null) {
+            sendUnicast(place, data, offset, length);
+        } else if (who_has_cache.addIfAbsentOrExpired(destination)) {
+            fetchResponsesFromDiscoveryProtocol(List.of(destination)).done();
+        }
+    }
+
+    private static Optional<NodeId> anyStartOf(Address address) {
+        return NodeAddress.of(address).filter(NodeAddress::isAnyStart).map(NodeAddress::node);
+    }
+
+    /** Replaces the set of nodes that this node considers lost. Thread-safe; returns immediately and closes their connections later. */
+    public void lost(Set<NodeId> nodes) {
+        Set<NodeId> newlyLost = memberConnections.setLost(nodes);
+        if (viewMode.isSuspended()) {
+            getTimer().execute(() -> routes.peersOf(newlyLost).forEach(this::disconnect));
+        }
+        wakeTimerIfSenior();
+        getTimer().execute(() -> memberConnections.closeLost(newlyLost));
+    }
+
+    @Override
+    public void disconnect(Address peer) {
+        queues.clear((PhysicalAddress) peer);
+        server.ifPresent(each -> each.drop(peer));
+    }
+
+    @Override
+    public List<Address> peersOf(Set<NodeId> nodes) {
+        return new HashSet<>(logical_addr_cache.keySet())
+                .stream()
+                        .filter(address -> NodeAddress.of(address)
+                                .filter(found -> nodes.contains(found.node()))
+                                .isPresent())
+                        .<Address>map(logical_addr_cache::get)
+                        .filter(Objects::nonNull)
+                        .toList();
+    }
+
+    @Override
+    public List<Address> memberPeers() {
+        return members.stream()
+                .<Address>map(logical_addr_cache::get)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    @Override
+    public Set<Address> addressesAt(Address peer) {
+        Set<Address> there = new HashSet<>(logical_addr_cache.keySet());
+        there.removeIf(address -> !peer.equals(logical_addr_cache.get(address)));
+        return there;
+    }
+
+    @Override
+    public void connectionAccepted() {
+        wakeTimerIfSenior();
+        uplink.connectionAccepted();
+    }
+
+    @Override
+    public void connectionReleased(Address peer) {
+        if (!isConnectedTo(peer)) {
+            routes.connectionEnded(peer);
+        }
+    }
+
+    @Override
+    public void connectionEnded(Address peer) {
+        if (closing || isConnectedTo(peer)) {
+            return;
+        }
+        routes.connectionEnded(peer);
+        if (!viewMode.isSuspended()) {
+            restingTimer.wake(); // this node may have been removed from the view
+        }
+        Set<Address> there = addressesAt(peer);
+        if (!Collections.disjoint(there, members)) {
+            there.retainAll(members); // previous processes used the same address
+        }
+        there.forEach(uplink::connectionClosed);
+    }
+
+    @Override
+    public void receive(NodeConnection from, DataInput in, int length) throws Exception {
+        inbound.receive(from, in, length);
+    }
+
+    @Override
+    public void nonMemberHeard() {
+        wakeTimerIfSenior();
+    }
+
+    @Override
+    public void deliver(PacketReader packet, NodeConnection from) {
+        packet.message().filter(message -> isOfThisCluster(message, from)).ifPresent(message -> {
+            // a message to a physical address has arrived at the right node, whatever logical address the sender knows
+            boolean forUs = packet.multicast()
+                    || message.getDest() instanceof PhysicalAddress
+                    || !unicastDestMismatch(message.getDest())
+                    || isForAnyStartOfThisNode(message);
+            if (forUs && !Objects.equals(message.getSrc(), local_addr)) {
+                learnAddress(message, from);
+                msg_processing_policy.process(message, message.isFlagSet(Message.Flag.OOB));
+            }
+        });
+    }
+
+    private boolean isForAnyStartOfThisNode(Message message) {
+        Optional<NodeId> addressee = anyStartOf(message.getDest());
+        return addressee.isPresent()
+                && addressee.equals(NodeAddress.of(local_addr).map(NodeAddress::node));
+    }
+
+    /** Learns where the sender of a frame listens, so that it can be answered without a common view. Without a view, this applies to all messages. */
+    private void learnAddress(Message message, NodeConnection from) {
+        Address sender = message.getSrc();
+        boolean isFrame = FramePort.isFrame(message);
+        if (sender != null && (isFrame || viewMode.isSuspended()) && logical_addr_cache.get(sender) == null) {
+            boolean unused = addPhysicalAddressToCache(sender, from.peer(), false);
+        }
+        if (sender != null && isFrame && routes.isUsed()) {
+            routes.received(sender, from.peer());
+        }
+    }
+
+    /**
+     * Returns whether the message belongs to this cluster. Discovery requests for a cluster with another name are answered, so that the
+     * sender's status can show the correct name.
+     */
+    private boolean isOfThisCluster(Message message, NodeConnection from) {
+        TpHeader header = message.getHeader(id);
+        if (header == null || cluster_name == null || cluster_name.equals(header.clusterName())) {
+            return true;
+        }
+        if (message.getHeader(DISCOVERY) instanceof PingHeader) {
+            down(new EmptyMessage(from.peer()).setFlag(Message.Flag.OOB));
+        } else {
+            String other = new String(header.clusterName(), StandardCharsets.US_ASCII).replaceAll("[^!-~]", "?");
+            uplink.refused(
+                    from.host(),
+                    RefusalCause.ANOTHER_NAME.describe(
+                            "the cluster there is " + other + ", and awa.cluster=" + cluster_name + " here"));
+        }
+        return false;
+    }
+
+    @ManagedOperation(description = "The connections of this node, one in each line")
+    public String printConnections() {
+        return server.map(NodeServer::printConnections).orElse("");
+    }
+
+    @Override
+    public void start() throws Exception {
+        NodeServer made = new NodeServer(
+                getThreadFactory(),
+                new NodeServer.ListenAddress(
+                        bind_addr, bind_port, bind_port + port_range, external_addr, external_port),
+                dialOptions,
+                new InboundHandshake.Rules(
+                        handshakeThreads,
+                        MAX_HANDSHAKE_THREADS / 2,
+                        nonMemberLimits,
+                        this::scheduleTimeout,
+                        dialOptions.readTimeoutMillis(),
+                        keys,
+                        uplink::exitNoticeReceived),
+                uplink::encodedStatus,
+                this,
+                new HandshakeErrors(uplink::refused));
+        server = Optional.of(made);
+        super.start();
+        keys.ifPresent(each -> watchKeyFile(each, made));
+        releaseIdleConnections(made);
+    }
+
+    @Override
+    public void stop() {
+        closing = true;
+        queues.clear();
+        super.stop();
+        server.ifPresent(NodeServer::close);
+    }
+
+    @Override
+    public void destroy() {
+        super.destroy();
+        senders.shutdownNow();
+        handshakeThreads.shutdownNow();
+    }
+
+    @Override
+    protected void handleConnect() throws Exception {
+        if (server.isPresent()) {
+            server.get().start();
+        }
+        super.handleConnect();
+    }
+
+    @Override
+    protected void handleDisconnect() {
+        closing = true;
+        queues.clear();
+        super.handleDisconnect();
+        server.ifPresent(NodeServer::close);
+    }
+
+    @Override
+    protected @Nullable PhysicalAddress getPhysicalAddress() {
+        return (PhysicalAddress) server.map(NodeServer::localAddress).orElse(null);
+    }
+
+    /** Schedules a task that closes a connection unless its handshake completes in time. */
+    private Future<?> scheduleTimeout(Runnable end) {
+        return Optional.<Future<?>>ofNullable(getTimer()
+                        .schedule(end, 2L * dialOptions.readTimeoutMillis().getAsInt(), TimeUnit.MILLISECONDS, true))
+                .orElseGet(
+                        () -> { // the timer has stopped, so the task runs immediately
+                            end.run();
+                            return CompletableFuture.completedFuture(Boolean.TRUE);
+                        });
+    }
+
+    private void afterPeriod(Runnable renewal) {
+        Future<?> unused = getTimer().schedule(renewal, NonMemberLimits.PERIOD_MILLIS, TimeUnit.MILLISECONDS, false);
+    }
+
+    private void releaseIdleConnections(NodeServer made) {
+        Runnable release = () -> {
+            if (viewMode.isSuspended()) {
+                made.releaseIdleConnections(getTimer()::execute);
+            }
+        };
+        long millis = IDLE_INTERVAL.toMillis();
+        Future<?> unused = getTimer().scheduleWithFixedDelay(release, millis, millis, TimeUnit.MILLISECONDS, false);
+    }
+
+    private void watchKeyFile(ClusterKeys each, NodeServer made) {
+        var watch = new KeyFileWatch(
+                nodeName, each, made, why -> uplink.refused("this node", RefusalCause.KEYS.describe(why)));
+        Future<?> unused = getTimer()
+                .scheduleWithFixedDelay(
+                        (RestingTimer.Steady) watch::check,
+                        KeyFileWatch.INTERVAL_SECONDS,
+                        KeyFileWatch.INTERVAL_SECONDS,
+                        TimeUnit.SECONDS,
+                        true);
+    }
+
+    @Override
+    public boolean isMember(Address peer) {
+        return (routes.isUsed() && routes.isMember(peer)) || memberConnections.isMember(peer);
+    }
+
+    @Override
+    public boolean isConnectedTo(Address peer) {
+        return server.filter(each -> each.isConnectedTo(peer)).isPresent();
+    }
+
+    private void write(PhysicalAddress destination, List<ByteBuffer> packets) throws Exception {
+        if (server.isEmpty()) {
+            return;
+        }
+
+        boolean hasConnected = server.get().send(destination, packets);
+        if (hasConnected && viewMode.isSuspended()) {
+            uplink.greetingNeeded(destination);
+        } else if (hasConnected) {
+            connectListener.accept(destination);
+        }
+    }
+}
