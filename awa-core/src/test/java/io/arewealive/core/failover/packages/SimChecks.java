@@ -23,6 +23,7 @@ final class SimChecks {
         private boolean isByHand;
         private boolean isFrozen;
         private boolean isStopPrevented;
+        private boolean wasPresumed;
     }
 
     /** A start beside the program on another host. */
@@ -82,14 +83,14 @@ final class SimChecks {
         for (SimHost other : cluster.running()) {
             ProgramRun run = runs.get(other);
             boolean wasAway = !other.isInContactSince(run.sinceNanos);
-            boolean isUnfenced = !cluster.fence.isReal() && !run.isFrozen && run.isStopPrevented;
+
             // An operator has declared that the status of such a node is not to be waited for.
             boolean isOverruled = cluster.view()
                     .presence(other.id)
                     .filter(each -> each.state() == Presence.State.OVERRULED)
                     .isPresent();
             require(
-                    other != host && (run.isByHand ? wasAway || isOverruled : wasAway && isUnfenced),
+                    other != host && (run.isByHand ? wasAway || isOverruled : wasAway && isUnfenced(run)),
                     "runs twice: " + host + " starts beside " + other);
             overlaps.add(new Overlap(cluster.now, other, run));
         }
@@ -119,10 +120,33 @@ final class SimChecks {
         presences.values().stream()
                 .filter(each -> each.state() == Presence.State.STOP_FAILED)
                 .forEach(each -> lastTrue.put("failed " + each.host().address(), cluster.now));
+        cluster.running().forEach(host -> checkRecord(host, presences.get(host.id)));
         if (cluster.now % SECOND == 0) {
             checkStatus();
             overlaps.forEach(this::checkAlert);
         }
+    }
+
+    /** A wrong record would permit a second start, whether or not one follows. */
+    private void checkRecord(SimHost host, Presence presence) {
+        ProgramRun run = runs.get(host);
+        // After a takeover without a fence, a node that cannot run its status command reports only that defect.
+        if (run.isByHand
+                || host.isRetired
+                || (run.wasPresumed && presence != null && presence.defect().isPresent())) {
+            return;
+        }
+        require(
+                presence != null && presence.state() != Presence.State.STOPPED,
+                "runs twice, or could: " + host + " runs it, and is recorded as stopped");
+        require(
+                presence.state() != Presence.State.PRESUMED || isUnfenced(run),
+                "runs twice, or could: " + host + " runs it, and is presumed to have stopped");
+        run.wasPresumed |= presence.state() == Presence.State.PRESUMED;
+    }
+
+    private boolean isUnfenced(ProgramRun run) {
+        return !cluster.fence.isReal() && !run.isFrozen && run.isStopPrevented;
     }
 
     private void checkStatus() {

@@ -31,7 +31,9 @@ final class SimHost {
     enum Behavior {
         SUCCEED,
         FAIL,
-        HANG
+        HANG,
+        /** The command cannot be run at all. */
+        UNUSABLE
     }
 
     /** A call of the script. Its effect takes place when it ends. */

@@ -232,6 +232,10 @@ class SimServer implements LocalNode {
     private SimHost.ScriptCall call(PackageDecision.Call request) {
         if (request instanceof PackageDecision.Probe probe) {
             return host.call(Word.STATUS, probe.timeout(), works -> {
+                if (host.behaviors.get(Word.STATUS) == SimHost.Behavior.UNUSABLE) {
+                    machine.returned(probe.number(), CallResult.impaired("status cannot be run"));
+                    return;
+                }
                 answer(request, works && !host.programRuns);
                 if (works && !host.programRuns && host.watchdog.isArmed()) {
                     machine.returned(probe.number(), new CallResult(CallResult.Kind.UNFIT, "the watchdog is in use"));
