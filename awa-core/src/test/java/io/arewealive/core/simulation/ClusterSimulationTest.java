@@ -2,6 +2,7 @@ package io.arewealive.core.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.arewealive.testkit.Effort;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +96,16 @@ class ClusterSimulationTest {
         System.out.printf("%.1f simulated hours, longest recovery %.1f s, %s%n", nanos / 3.6e12, longest / 1e9, states);
         assertEquals("", String.join("\n", violations));
         assertEquals(List.of(), states.missing(seeds), "states that the simulation no longer reaches");
+    }
+
+    /** Their seeds are cheap, and too few among the others. */
+    @Test
+    void pairsAndDatabaseQuorumsSurviveManyMoreFaults() {
+        assumeTrue(replayed == null);
+        LongStream.iterate(100_000, seed -> seed + 1)
+                .filter(seed -> Plan.of(seed).hasOwnQuorum())
+                .limit(Effort.of(80, 1_000))
+                .forEach(seed -> new Simulation(seed, Trace.Detail.NONE).runFaults());
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.TieBreakerRecord;
 import io.arewealive.node.NodeId;
 import java.util.HashMap;
 import java.util.List;
@@ -155,6 +156,9 @@ final class Durability {
         if (raft.membership().has(QuorumRule.WHEEL) && !raft.database().isNeeded()) {
             history.withoutDatabaseNanos = simulation.cluster.nanos();
         }
+        if (raft.commit() == history.commit) {
+            checkPair(host, history);
+        }
         if (raft.term() == history.leaderTerm && raft.applied() >= history.commit) {
             simulation.leases.checkTimers(host);
             simulation
@@ -165,6 +169,26 @@ final class Durability {
                         simulation.trace.reached("restored database filled again", true);
                         repairedRestores = database.restores;
                     });
+        }
+    }
+
+    /** Each node that the tie-breaker would let continue alone must have all committed entries, whether or not the other one is lost next. */
+    private void checkPair(SimHost leader, History history) {
+        TieBreakerRecord record =
+                simulation.cluster.witness.flatMap(each -> each.record).orElse(null);
+        if (record != null
+                && !simulation.faults.hasLostRecord
+                && record.epoch().equals(leader.epoch)
+                && leader.raft().isSettled()
+                && leader.raft()
+                        .membership()
+                        .equals(Membership.of(record.starts().keySet()))) {
+            for (NodeId node :
+                    record.alone().map(Set::of).orElse(record.starts().keySet())) {
+                require(
+                        satisfies(history, node, copy -> copy.holds(history.commit, history.commitTerm)),
+                        "the tie-breaker would let a node continue alone without committed entries");
+            }
         }
     }
 

@@ -193,7 +193,8 @@ final class HolderSimulation extends World {
             case 3 -> victim.work.resign();
             case 4 -> timing = new LeaseTiming(Duration.ofSeconds(Plan.any(random, 2, 3, 6)));
             default -> {
-                victim.answers = Plan.any(random, SimProcess.Answers.values());
+                victim.answers =
+                        Plan.any(random, SimProcess.Answers.FADING, Plan.any(random, SimProcess.Answers.values()));
                 repairAfter(nanos, () -> victim.answers = SimProcess.Answers.NORMAL);
             }
         }

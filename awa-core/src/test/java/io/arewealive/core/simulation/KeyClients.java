@@ -2,6 +2,7 @@ package io.arewealive.core.simulation;
 
 import static io.arewealive.core.simulation.Simulation.MILLI;
 import static io.arewealive.core.simulation.Simulation.SECOND;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
@@ -116,7 +117,14 @@ final class KeyClients {
     private void attempt(Call call, SimHost host, boolean mayBeApplied) {
         var isAnswered = new AtomicBoolean();
         var unknown = new Outcome.Unknown(call.id(), "no answer");
+        long committed = simulation.safety.revisions.getOrDefault(call.epoch(), 0L);
         Consumer<Object> then = answer -> {
+            if (answer instanceof Reading.Found<?> found
+                    && host.epoch.equals(call.epoch())
+                    && !simulation.cluster.hasDiverged) {
+                assertTrue(
+                        found.revision() >= committed, "a linearizable read lacks committed changes, of whichever key");
+            }
             boolean isNotWritten = answer instanceof Outcome.NoLeader || answer instanceof Outcome.NoQuorum;
             if (!isAnswered.getAndSet(true)) {
                 answered(call, !host.epoch.equals(call.epoch()) || (isNotWritten && mayBeApplied) ? unknown : answer);

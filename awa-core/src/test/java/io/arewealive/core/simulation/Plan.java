@@ -81,6 +81,11 @@ record Plan(
                 quorum);
     }
 
+    /** Returns whether the cluster is small, and depends on a database or a tie-breaker. These protocols are AWA's own. */
+    boolean hasOwnQuorum() {
+        return reliesOnDatabase() ? size <= 3 : size == 2 && hasTieBreaker;
+    }
+
     /** Returns whether all processes want the database in the quorum. */
     boolean reliesOnDatabase() {
         return quorum != QuorumSetting.INSTANCES && protocol >= Protocol.DATABASE_QUORUM;

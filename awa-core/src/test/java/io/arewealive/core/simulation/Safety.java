@@ -11,6 +11,8 @@ import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.core.consensus.step.LeaseMessage;
+import io.arewealive.core.consensus.step.Message;
 import io.arewealive.kv.KvChange;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,9 +27,13 @@ final class Safety {
     /** The state of the node that has applied the most in each epoch. */
     final Map<Epoch, RaftView> furthest = new HashMap<>();
 
+    /** The latest revision of the store that any node has applied in each epoch. */
+    final Map<Epoch, Long> revisions = new HashMap<>();
+
     private final Simulation simulation;
     private final Map<Object, Object> agreed = new HashMap<>();
     private final Set<Object> applied = new HashSet<>();
+    private final Set<Object> requests = new HashSet<>();
     private long lastStepNanos;
     private int immediateSteps;
 
@@ -58,7 +64,17 @@ final class Safety {
         for (Effect effect : effects) {
             if (effect instanceof Effect.KeysChanged changed) {
                 changed.changes().forEach(change -> check(host, change));
+            } else if (effect instanceof Effect.Send send) {
+                checkNumber(host, send.message().withoutEpoch());
             }
+        }
+    }
+
+    /** The late reply to a request of an earlier start would confirm one with the same number. */
+    private void checkNumber(SimHost host, Message message) {
+        if (message instanceof Message.ReadIndexRequest || message instanceof LeaseMessage.KeepAlive) {
+            Object number = message instanceof LeaseMessage.KeepAlive keepAlive ? keepAlive.number() : message;
+            assertTrue(requests.add(List.of(host, number)), "the number of a request is used twice");
         }
     }
 
@@ -111,6 +127,7 @@ final class Safety {
     private void check(SimHost host, KvChange change) {
         agree("different changes at one revision", host, change.revision(), change);
         if (applied.add(List.of(host.epoch, change))) {
+            revisions.merge(host.epoch, change.revision(), Math::max);
             simulation.leases.changed(host.epoch, change);
         }
     }

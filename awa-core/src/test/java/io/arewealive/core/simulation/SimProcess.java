@@ -40,6 +40,8 @@ public abstract class SimProcess {
         APPLIED_LATE,
         /** The write is applied, and the outcome arrives seconds later. */
         LATE,
+        /** The next grant or renewal is answered a little late, and all further ones are lost. Its holder then uses all the time that it assumes. */
+        FADING,
         /** Any of these for each write. */
         ANY
     }
@@ -99,13 +101,23 @@ public abstract class SimProcess {
         };
         Answers fate = answers == Answers.ANY ? Plan.any(world.random, Answers.values()) : answers;
         if (fate != Answers.REJECTED && fate != Answers.LOST) {
-            Consumer<Outcome> reply = outcome -> after(delay(fate == Answers.LATE), () -> once.accept(outcome));
+            Consumer<Outcome> reply = outcome -> {
+                boolean isLast = answers == Answers.FADING
+                        && outcome instanceof Outcome.Done done
+                        && (done.lease() != 0 || command.isRenewal());
+                answers = isLast ? Answers.LOST : answers;
+                after(
+                        isLast
+                                ? world.random.nextLong(Plan.any(world.random, 500, 1_500) * MILLI)
+                                : delay(fate == Answers.LATE),
+                        () -> once.accept(outcome));
+            };
             after(
                     delay(fate == Answers.APPLIED_LATE),
                     () -> send(id, command, timeout, fate == Answers.UNKNOWN ? outcome -> {} : reply));
         }
         long patience = switch (fate) {
-            case NORMAL, LATE, ANY -> timeout.toNanos() + MILLI;
+            case NORMAL, LATE, FADING, ANY -> timeout.toNanos() + MILLI;
             case REJECTED, LOST, UNKNOWN, APPLIED_LATE -> world.random.nextLong(300 * MILLI);
         };
         after(

@@ -69,6 +69,15 @@ final class Simulation extends World {
 
     /** Throws an {@link AssertionError} at the first violation. */
     Simulation run() {
+        return run(progress::check);
+    }
+
+    /** The same in half the time, without the checks of progress. */
+    Simulation runFaults() {
+        return run(() -> cluster.run(Duration.ofSeconds(3)));
+    }
+
+    private Simulation run(Runnable afterFaults) {
         try {
             trace.print(plan, "");
             cluster.together(() -> IntStream.range(0, plan.size()).forEach(any -> add(Optional.empty())));
@@ -80,7 +89,7 @@ final class Simulation extends World {
             repeat(2 * SECOND, cluster::search);
             repeat(50 * MILLI, work::checkLeases);
             faults.inject();
-            progress.check();
+            afterFaults.run();
             clients.check();
             running().forEach(host -> process(host).request(Input.TakeSnapshot::new, done -> {})); // for comparison
             cluster.run(Duration.ofMillis(50));
