@@ -11,8 +11,10 @@ import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.HardState;
+import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RecoveredState;
+import io.arewealive.core.consensus.raft.SnapshotMeta;
 import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
@@ -63,6 +65,41 @@ class LogWriterTest {
 
         try (FileLog log = FileLog.open(disk, TINY, () -> 0)) {
             assertEquals(2, log.recovered().entries().size());
+        }
+    }
+
+    /** A confirmation covers all earlier writes, so none may follow a failure. */
+    @Test
+    void confirmsOnlyWhatOutlastsACrashWhicheverOperationFails() throws IOException {
+        for (int operation = 0; operation < 40; operation++) {
+            var failing = new SimDisk(new SplittableRandom(operation));
+            LogWriter writer = writer(failing);
+            writer.add(persist(1, 100));
+            writer.add(new Effect.PersistSnapshot(
+                    new RaftEffect.PersistSnapshot(2, new SnapshotMeta(2, 1, Membership.none()), Bytes.EMPTY, true)));
+            writer.add(persist(3, 100));
+            writer.add(persist(4, 100));
+            failing.failAfter(operation);
+            inputs.clear();
+
+            writer.start();
+            writer.close();
+            writer.closed().join();
+
+            count(Input.class);
+            List<Long> confirmed = inputs.stream()
+                    .filter(Input.Persisted.class::isInstance)
+                    .map(input -> ((Input.Persisted) input).sequence())
+                    .toList();
+            assertEquals(List.of(1L, 2L, 4L).subList(0, confirmed.size()), confirmed);
+            assertTrue(confirmed.size() == 3 || confirmed.size() < inputs.size(), "a failure is reported");
+            failing.cancelFaults();
+            failing.crash();
+            try (FileLog log = FileLog.open(failing, TINY, () -> 0)) {
+                long last = log.recovered().snapshot().index()
+                        + log.recovered().entries().size();
+                assertTrue(confirmed.stream().allMatch(index -> index <= last), inputs::toString);
+            }
         }
     }
 

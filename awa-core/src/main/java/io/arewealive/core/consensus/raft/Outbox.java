@@ -46,11 +46,6 @@ final class Outbox {
         return drained;
     }
 
-    /** Discards all messages that are held back. */
-    void discardHeld() {
-        held.clear();
-    }
-
     private void hold(long term, RaftEffect effect) {
         if (held.size() < MAX_HELD) {
             held.add(new Held(term, effect));

@@ -445,7 +445,7 @@ public final class RaftMachine {
         if (!isHalted()) {
             endLeadership(RaftEffect.Dropped.Reason.NOT_LEADER);
             replica.role = RaftRole.HALTED;
-            replica.out.discardHeld();
+
             replica.out.add(new RaftEffect.Halted(reason));
         }
     }

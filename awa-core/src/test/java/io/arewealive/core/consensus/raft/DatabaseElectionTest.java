@@ -53,6 +53,15 @@ class DatabaseElectionTest {
     }
 
     @Test
+    void observerDoesNotCampaignUnderTheWheel() {
+        start(QuorumRule.WHEEL, 2, 3);
+
+        read(SAME, true);
+
+        assertEquals(RaftRole.OBSERVER, node.view().role());
+    }
+
+    @Test
     void readNeedsAWriteThatBeganAfterIt() {
         lead(QuorumRule.DATABASE, 1);
         node.run(new RaftInput.Propose(1, Bytes.EMPTY));

@@ -335,6 +335,18 @@ class NodeLocksTest {
         assertEquals(isLeadershipLost, task.get(1, TimeUnit.MINUTES));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1, 9000", "2, 2, 11000"})
+    void timeOfATaskCountsFromTheLastConfirmedRequest(int delay, int confirmed, long millis) {
+        delaySeconds.addAll(Collections.nCopies(confirmed, delay));
+        fates.addAll(Collections.nCopies(confirmed, Fate.CONFIRMED));
+        fates.addAll(Collections.nCopies(99, Fate.LOST));
+
+        assertThrows(InterruptedException.class, () -> runFor(30));
+
+        assertEquals(millis, millis());
+    }
+
     @Test
     void taskKeepsItsLockUntilItEnds() throws Exception {
         script.put(29_000L, () -> {

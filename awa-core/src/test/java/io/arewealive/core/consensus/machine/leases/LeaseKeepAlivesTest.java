@@ -91,6 +91,15 @@ class LeaseKeepAlivesTest {
     }
 
     @Test
+    void renewalsOfAFormerEpochPermitNoKeepAlive() {
+        node.keepAlives.resetForEpoch();
+
+        renew(800);
+
+        assertEquals(1, node.at(1_000).size());
+    }
+
+    @Test
     void appliesOnlyToRenewalsOfLeadershipsByAwaItself() {
         var renewal = new Command.Write(new KvWrite.Renew(lease));
 

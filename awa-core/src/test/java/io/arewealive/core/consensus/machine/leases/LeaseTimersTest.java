@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
 import io.arewealive.core.consensus.machine.context.RoundTrip;
+import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.raft.RaftView;
+import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.step.LeaseMessage;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -195,5 +198,24 @@ class LeaseTimersTest {
         node.become(RaftRole.LEADER);
 
         assertEquals(end, node.endMillis(lease));
+    }
+
+    @Test
+    void lockOfANewEpochDoesNotInheritTheAgeOfOneWithItsNumber() {
+        node.context.member().caughtUp();
+        node.become(RaftRole.FOLLOWER);
+        node.grant("awa/lock/report");
+        node.at(1_500);
+        ClusterState snapshot = node.context.state();
+        node.context.beginEpoch(Epoch.FIRST.next(new UUID(1, 1)));
+        node.context.stateRestored(snapshot);
+        node.context.member().caughtUp();
+
+        node.become(RaftRole.LEADER);
+        node.apply(node.at(1_550).get(0));
+
+        assertEquals(
+                "0@" + (LeaseNode.START + 3_503),
+                snapshot.kv().find("awa/lock-end/report").orElseThrow().value().text());
     }
 }

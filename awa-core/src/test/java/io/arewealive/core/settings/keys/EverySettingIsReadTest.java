@@ -1,18 +1,8 @@
-package io.arewealive.core.settings;
+package io.arewealive.core.settings.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.monitoring.action.ActionType;
-import io.arewealive.core.settings.keys.Catalogue;
-import io.arewealive.core.settings.keys.CheckKeys;
-import io.arewealive.core.settings.keys.DriverKeys;
-import io.arewealive.core.settings.keys.ExecKeys;
-import io.arewealive.core.settings.keys.ExtensionKeys;
-import io.arewealive.core.settings.keys.InstanceKeys;
-import io.arewealive.core.settings.keys.KeySpec;
-import io.arewealive.core.settings.keys.Keys;
-import io.arewealive.core.settings.keys.ServiceKeys;
-import io.arewealive.core.settings.keys.WorkerKeys;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -45,13 +35,15 @@ class EverySettingIsReadTest {
             ServiceKeys.class,
             InstanceKeys.class,
             WorkerKeys.class,
-            CheckKeys.class);
+            CheckKeys.class,
+            DiscoveryKeys.class);
 
     /** Files that describe, validate or pass on settings, but do not use them. */
     private static final Set<String> PASSIVE = Set.of(
             "Keys.java",
             "ExtensionKeys.java",
             "BackupKeys.java",
+            "DiscoveryKeys.java",
             "ExecKeys.java",
             "DriverKeys.java",
             "ServiceKeys.java",
