@@ -50,6 +50,12 @@ final class JobCluster {
         ScheduleRules rules;
         NodeState state = NodeState.ONLINE;
         boolean isConnected = true;
+        boolean hasAllRecords = true;
+
+        /** Whether its renewals are lost, with an unknown outcome. */
+        boolean losesRenewals;
+
+        final List<JobDecision> decided = new ArrayList<>();
 
         /** The test plays such a node itself. */
         boolean isEarlierVersion;
@@ -73,6 +79,10 @@ final class JobCluster {
             rules.enter(JOB, DueTimes.of(schedule, options), schedule.catchesUp(), options, now());
         }
 
+        <T> List<T> decided(Class<T> type) {
+            return decided.stream().filter(type::isInstance).map(type::cast).toList();
+        }
+
         void succeed() {
             rules.ended(JOB, Optional.empty(), now());
             run(500);
@@ -87,7 +97,7 @@ final class JobCluster {
             return new JobSnapshot(
                     id,
                     name,
-                    true,
+                    hasAllRecords,
                     isConnected,
                     JobEntries.of(RecordSnapshot.of(store)),
                     Map.of(a.id, a.member(), b.id, b.member()),
@@ -107,6 +117,7 @@ final class JobCluster {
             seenRevision = store.totals().revision();
             List<JobDecision> decisions = rules.decide(snapshot(), nanos(), now());
             wakeNanos = decisions.isEmpty() ? Math.min(rules.deadlineNanos(), nanos() + MAX_SLEEP.toNanos()) : 0;
+            decided.addAll(decisions);
             for (JobDecision decision : decisions) {
                 if (decision instanceof JobDecision.Begin begin) {
                     begun.add(begin);
@@ -114,6 +125,8 @@ final class JobCluster {
                     interruptions.add(interrupt.cause());
                 } else if (decision instanceof JobDecision.BrokenJob broken) {
                     throw broken.cause();
+                } else if (losesRenewals && decision instanceof JobDecision.RenewRun renewal) {
+                    rules.written(renewal.number(), new Outcome.Unknown(CommandId.madeAt(0), "no answer"));
                 } else if (isConnected && decision instanceof JobDecision.Write write) {
                     rules.written(write.number(), apply(JobCommands.of(write)));
                 }
