@@ -303,7 +303,8 @@ class TrapIT {
                         .atMost(TIMEOUT)
                         .until(() -> liars.stream().anyMatch(liar -> liar.received() > MANY)
                                 || lines.with("WARN", "receiver liar").size() == liars.size());
-                List<Integer> counts = liars.stream().map(FaultyReceiver::received).toList();
+                List<Integer> counts =
+                        liars.stream().map(FaultyReceiver::received).toList();
                 assertTrue(
                         counts.stream().allMatch(count -> count <= ATTEMPTS * MAX_DATAGRAMS),
                         () -> counts + " datagrams in three attempts");

@@ -11,7 +11,7 @@ import org.jgroups.util.Util;
  * each time on a machine that has only loopback. Its switch for that is static, and would affect the channels of the application.
  */
 public final class ConfiguredStack extends org.jgroups.stack.ProtocolStack {
-    /** @param protocols from the transport upwards */
+    /** Takes the protocols from the transport upwards. */
     public void assemble(List<Protocol> protocols) throws Exception {
         for (Protocol protocol : protocols) {
             addProtocol(protocol);

@@ -18,7 +18,7 @@ public final class JGroupsVersions {
 
     private JGroupsVersions() {}
 
-    /** @throws StartException if the JGroups version on the class path is not supported */
+    /** Throws {@link StartException} if the JGroups version on the class path is not supported. */
     public static void requireSupported() {
         if (!isSupported(Version.getMajor(), Version.getMinor())) {
             throw new StartException(
@@ -33,7 +33,7 @@ public final class JGroupsVersions {
         return major == MAJOR && minor >= OLDEST_MINOR;
     }
 
-    /** @throws IOException if nodes with this version and the local one are incompatible */
+    /** Throws if nodes with this version and the local one are incompatible. */
     public static void requireCompatible(short version) throws IOException {
         if (!isCompatible(version)) {
             throw new OtherVersionException(version);

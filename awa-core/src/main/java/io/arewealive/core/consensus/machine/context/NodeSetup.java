@@ -91,7 +91,8 @@ public record NodeSetup(
             Optional<FirstWait> first,
             Optional<DiscoverySetup> discovery) {
         /** Joins an existing cluster as a new node. */
-        public static final JoinOptions PLAIN = new JoinOptions(false, Optional.empty(), Optional.empty(), Optional.empty());
+        public static final JoinOptions PLAIN =
+                new JoinOptions(false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**

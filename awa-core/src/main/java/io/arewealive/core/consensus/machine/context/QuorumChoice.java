@@ -11,7 +11,11 @@ public final class QuorumChoice {
 
     /** Returns the setting of this node. */
     public static QuorumSetting own(MachineContext context) {
-        return context.setup().joinOptions().discovery().map(DiscoverySetup::quorum).orElse(QuorumSetting.INSTANCES);
+        return context.setup()
+                .joinOptions()
+                .discovery()
+                .map(DiscoverySetup::quorum)
+                .orElse(QuorumSetting.INSTANCES);
     }
 
     /** Returns the setting by which this node selects the voters as the leader. */

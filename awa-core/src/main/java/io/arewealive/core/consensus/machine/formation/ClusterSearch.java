@@ -36,10 +36,12 @@ public final class ClusterSearch implements MachinePart {
         NodeSetup.JoinOptions joinOptions = context.setup().joinOptions();
         this.context = context;
         this.joining = new Joining(context, random);
-        this.bootstrap = joinOptions.bootstrapMembers()
+        this.bootstrap = joinOptions
+                .bootstrapMembers()
                 .filter(members -> !context.member().inCluster())
                 .map(members -> new BootstrapConsensus(context.self(), members, random, context.nanos()));
-        this.firstNode = joinOptions.first()
+        this.firstNode = joinOptions
+                .first()
                 .filter(wait -> !context.member().inCluster())
                 .map(wait -> new FirstNode(context, wait, random));
         this.status = new JoinStatus(context, joining, bootstrap, refusals, discoveryProblem);

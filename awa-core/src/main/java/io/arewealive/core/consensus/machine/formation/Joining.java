@@ -125,7 +125,9 @@ final class Joining {
             context.send(
                     askedNode.get(),
                     new Message.Join(
-                            context.setup().self(), context.setup().joinOptions().replace(), needsRow));
+                            context.setup().self(),
+                            context.setup().joinOptions().replace(),
+                            needsRow));
         }
     }
 

@@ -1,7 +1,5 @@
 package io.arewealive.core.failover.packages.rules;
 
-import io.arewealive.status.NodeStatus;
-import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.failover.packages.records.HostGuard;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
@@ -10,10 +8,12 @@ import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.Presence.State;
 import io.arewealive.core.failover.packages.records.PresenceEvents;
 import io.arewealive.core.failover.packages.rules.PackageStep.Proposal;
+import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeStatus;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -130,14 +130,19 @@ final class TakeoverRules {
     private Optional<Proposal> releaseUnusedLease(PackageStep step) {
         PackageView view = step.view();
         ClusterSnapshot.HeldLease held = view.held().orElse(null);
-if (held == null || !isKnownToBeStopped(view, held.holder().node()) || !isGone(step, held.holder())) {return Optional.empty();}
-return Optional.of(new Proposal(new Change(step.writes().requireUnchanged(held.holder().node()), new KvWrite.Revoke(held.lease()))));
-}
+        if (held == null || !isKnownToBeStopped(view, held.holder().node()) || !isGone(step, held.holder())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Proposal(
+                new Change(step.writes().requireUnchanged(held.holder().node()), new KvWrite.Revoke(held.lease()))));
+    }
 
-private static boolean isKnownToBeStopped(PackageView view, NodeId node) {
-Presence presence = view.presence(node).orElse(null);
-return presence != null && !presence.mayRun() && (view.hasLease(presence) || presence.host().incarnation() != 0);
-}
+    private static boolean isKnownToBeStopped(PackageView view, NodeId node) {
+        Presence presence = view.presence(node).orElse(null);
+        return presence != null
+                && !presence.mayRun()
+                && (view.hasLease(presence) || presence.host().incarnation() != 0);
+    }
 
     private boolean isGone(PackageStep step, LeaderRecord holder) {
         boolean isFormerSelf = holder.node().equals(step.self().id())
@@ -207,16 +212,22 @@ return presence != null && !presence.mayRun() && (view.hasLease(presence) || pre
             return block(step, presence, delay, PackageSection.UNKNOWN_ON_LOST_NODE);
         }
         // Another machine may have the address now, so this does not replace a fence that is known to exist.
-        if (presence.failedFences() == 0 && !step.hasRealFence(presence) && isStoppedAtSameAddress(step, presence)) {return write(step, presence.in(State.STOPPED));}
-return block(step, presence, GRACE, "its node was replaced, and a fence would hit the new node of that name");
-}
+        if (presence.failedFences() == 0 && !step.hasRealFence(presence) && isStoppedAtSameAddress(step, presence)) {
+            return write(step, presence.in(State.STOPPED));
+        }
+        return block(step, presence, GRACE, "its node was replaced, and a fence would hit the new node of that name");
+    }
 
-/** Returns whether a new node with the name and address of a lost one has found the package stopped. */
-private static boolean isStoppedAtSameAddress(PackageStep step, Presence lost) {
-PackageView view = step.view();
-NodeStatus successor = view.namesake(lost).orElse(null);
-return successor != null && successor.host().equals(lost.host().address()) && view.candidates().contains(successor.id()) && step.hasReported(successor.id()) && view.presence(successor.id()).map(Presence::state).equals(Optional.of(State.STOPPED));
-}
+    /** Returns whether a new node with the name and address of a lost one has found the package stopped. */
+    private static boolean isStoppedAtSameAddress(PackageStep step, Presence lost) {
+        PackageView view = step.view();
+        NodeStatus successor = view.namesake(lost).orElse(null);
+        return successor != null
+                && successor.host().equals(lost.host().address())
+                && view.candidates().contains(successor.id())
+                && step.hasReported(successor.id())
+                && view.presence(successor.id()).map(Presence::state).equals(Optional.of(State.STOPPED));
+    }
 
     private static Proposal presume(PackageStep step, Presence next) {
         List<ClusterEventDraft> events =
@@ -248,9 +259,13 @@ return successor != null && successor.host().equals(lost.host().address()) && vi
     private Optional<Proposal> fence(PackageStep step, Presence presence, Duration firstDelay) {
         boolean isRetry = presence.failedFences() > 0 && step.view().isLost(presence.node());
         Duration turn = fences.turn(step, presence).orElse(null);
-if (turn == null || rejoin.protects(step, presence.node(), turn) || !hasWaited(step, presence.node(), turn.plus(isRetry ? RunRules.RETRY_DELAY : firstDelay))) {return Optional.empty();}
-return Optional.of(fences.proposeFence(step, presence));
-}
+        if (turn == null
+                || rejoin.protects(step, presence.node(), turn)
+                || !hasWaited(step, presence.node(), turn.plus(isRetry ? RunRules.RETRY_DELAY : firstDelay))) {
+            return Optional.empty();
+        }
+        return Optional.of(fences.proposeFence(step, presence));
+    }
 
     private Optional<Proposal> block(PackageStep step, Presence presence, Duration delay, String why) {
         return step.isHolder() && presence.problem().isEmpty() && hasWaited(step, presence.node(), delay)
