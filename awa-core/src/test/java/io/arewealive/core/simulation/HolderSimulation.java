@@ -57,6 +57,9 @@ final class HolderSimulation extends World {
         private boolean isCutOff;
         private boolean isKilled;
 
+        /** Whether its writes are applied, but it receives neither their outcomes nor any change. */
+        private boolean isLagging;
+
         Application(SimHost host) {
             super(HolderSimulation.this, host);
         }
@@ -75,13 +78,13 @@ final class HolderSimulation extends World {
                             first -> append((state, write) -> StoreCommands.apply(command, state, write))
                                     .outcome(id, false));
                     catchUp();
-                    then.accept(outcome);
+                    then.accept(isLagging ? new Outcome.Unknown(id, "not applied here") : outcome);
                 });
             }
         }
 
         void catchUp() {
-            while (!isCutOff && applied < log.size()) {
+            while (!isCutOff && !isLagging && applied < log.size()) {
                 List<KvChange> changes = new ArrayList<>();
                 CommandResult unused = log.get(applied++).apply(copy, writer(changes::add, lease -> {}));
                 history.addAll(changes);
@@ -175,7 +178,7 @@ final class HolderSimulation extends World {
     }
 
     private void inject(Application victim, long nanos) {
-        switch (random.nextInt(10)) {
+        switch (random.nextInt(11)) {
             case 0 -> kill(victim, nanos);
             case 1 -> {
                 victim.host.frozen = true;
@@ -192,6 +195,14 @@ final class HolderSimulation extends World {
             }
             case 3 -> victim.work.resign();
             case 4 -> timing = new LeaseTiming(Duration.ofSeconds(Plan.any(random, 2, 3, 6)));
+            case 5 -> {
+                victim.isLagging = true;
+                repairAfter(nanos / 2, () -> {
+                    victim.isLagging = false;
+                    victim.answers = SimProcess.Answers.LOST;
+                });
+                repairAfter(nanos, () -> victim.answers = SimProcess.Answers.NORMAL);
+            }
             default -> {
                 victim.answers =
                         Plan.any(random, SimProcess.Answers.FADING, Plan.any(random, SimProcess.Answers.values()));

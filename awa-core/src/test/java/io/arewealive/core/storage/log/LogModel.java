@@ -67,6 +67,8 @@ record LogModel(HardState hardState, SnapshotMeta snapshot, Bytes snapshotData, 
             term++;
             Optional<NodeId> vote = random.nextBoolean() ? Optional.of(random.nextBoolean() ? A : B) : Optional.empty();
             newState = Optional.of(new HardState(term, vote));
+        } else if (hardState.vote().isEmpty() && random.nextInt(3) == 0) {
+            newState = Optional.of(new HardState(term, Optional.of(A)));
         }
         OptionalLong truncate = OptionalLong.empty();
         long from = last();
