@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,6 +172,52 @@ abstract class DiscoveryTableContract {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** The states are those of a serialization failure, a deadlock, a lost connection and a full disk. */
+    @ParameterizedTest
+    @ValueSource(strings = {"40001", "40P01", "08006", "53100"})
+    void headNeverNamesAMissingBlockWhicheverStatementFails(String state) throws SQLException {
+        var key = new LogBlock.Key(9, 5);
+        Map<LogBlock.Key, LogBlock> blocks = Map.of(key, new LogBlock.Entries(LogBlock.Key.NONE, 1, 1, List.of()));
+        var write = new LogRequest.Write(new LogWrite(0, LogHead.blank(5, UUID.randomUUID(), Epoch.FIRST, 9), blocks));
+        for (int statement = 1; statement <= 6; statement++) {
+            var left = new AtomicInteger();
+            var table = new DiscoveryTable(failing(left, state), cluster + statement, true);
+            table.list();
+            left.set(statement);
+
+            boolean isConfirmed;
+            try {
+                isConfirmed = table.execute(write).equals(new LogAnswer.Done(true));
+            } catch (SQLException e) {
+                isConfirmed = false;
+            }
+
+            left.set(0);
+            boolean hasHead = !table.list().isEmpty();
+            assertTrue(hasHead || !isConfirmed, "statement " + statement);
+            assertTrue(
+                    !hasHead || table.execute(new LogRequest.Read(key)).equals(new LogAnswer.Blocks(blocks)),
+                    "statement " + statement);
+        }
+    }
+
+    /** Returns a database that counts its statements down, and refuses the one that reaches 0. */
+    private DataSource failing(AtomicInteger left, String state) {
+        return proxy(DataSource.class, (source, open, none) -> {
+            Connection real = database("awa").getConnection();
+            return proxy(Connection.class, (self, method, arguments) -> {
+                if (method.getName().equals("prepareStatement") && left.decrementAndGet() == 0) {
+                    throw new SQLException("refused by the test", state);
+                }
+                try {
+                    return method.invoke(real, arguments);
+                } catch (InvocationTargetException e) {
+                    throw e.getCause();
+                }
+            });
+        });
     }
 
     @Test
