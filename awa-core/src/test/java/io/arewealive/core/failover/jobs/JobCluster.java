@@ -23,9 +23,12 @@ import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -40,6 +43,7 @@ final class JobCluster {
     final List<ClusterEventDraft> events = new ArrayList<>();
     final Instance a = new Instance(1, "a");
     final Instance b = new Instance(2, "b");
+    private final Map<Long, RecordSnapshot> recordsByRevision = new HashMap<>();
     long millis;
     Instant skippedUntil = Instant.MIN;
 
@@ -52,8 +56,8 @@ final class JobCluster {
         boolean isConnected = true;
         boolean hasAllRecords = true;
 
-        /** Whether its renewals are lost, with an unknown outcome. */
-        boolean losesRenewals;
+        /** The kinds of writes that are lost, with an unknown outcome. */
+        final Set<Class<?>> lost = new HashSet<>();
 
         final List<JobDecision> decided = new ArrayList<>();
 
@@ -99,7 +103,7 @@ final class JobCluster {
                     name,
                     hasAllRecords,
                     isConnected,
-                    JobEntries.of(RecordSnapshot.of(store)),
+                    JobEntries.of(records()),
                     Map.of(a.id, a.member(), b.id, b.member()),
                     skippedUntil);
         }
@@ -125,13 +129,18 @@ final class JobCluster {
                     interruptions.add(interrupt.cause());
                 } else if (decision instanceof JobDecision.BrokenJob broken) {
                     throw broken.cause();
-                } else if (losesRenewals && decision instanceof JobDecision.RenewRun renewal) {
-                    rules.written(renewal.number(), new Outcome.Unknown(CommandId.madeAt(0), "no answer"));
+                } else if (lost.contains(decision.getClass()) && decision instanceof JobDecision.Write write) {
+                    rules.written(write.number(), new Outcome.Unknown(CommandId.madeAt(0), "no answer"));
                 } else if (isConnected && decision instanceof JobDecision.Write write) {
                     rules.written(write.number(), apply(JobCommands.of(write)));
                 }
             }
         }
+    }
+
+    /** Unchanged records are the same object, as on a real node. Otherwise the rules would evaluate every job each time. */
+    private RecordSnapshot records() {
+        return recordsByRevision.computeIfAbsent(store.totals().revision(), revision -> RecordSnapshot.of(store));
     }
 
     Instant now() {

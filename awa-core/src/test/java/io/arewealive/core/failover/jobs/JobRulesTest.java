@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +52,7 @@ class JobRulesTest {
         cluster.runAt(1);
         a.hasAllRecords = hasAllRecords;
         cluster.run(5_000);
-        a.losesRenewals = true;
+        a.lost.add(JobDecision.RenewRun.class);
 
         cluster.run(35_500);
         assertEquals(List.of(), a.interruptions);
@@ -68,12 +69,12 @@ class JobRulesTest {
         cluster.millis += 21_000;
         a.rules.setTiming(new LeaseTiming(Duration.ofMinutes(10)));
         assertTrue(unansweredClaim().lease().toMinutes() > 10);
-        a.losesRenewals = true;
+        a.lost.add(JobDecision.RenewRun.class);
 
         cluster.apply(JobCommands.of(first)).orElseThrow();
         cluster.run(1_000);
         assertEquals(List.of(), cluster.runs());
-        a.losesRenewals = false;
+        a.lost.clear();
         cluster.run(1_000);
 
         assertEquals(List.of("1h#1"), cluster.runs());
@@ -212,6 +213,129 @@ class JobRulesTest {
         cluster.b.rules.setRecordBytes(KvState.MAX_OWN_BYTES);
         cluster.run(100);
         assertEquals(Optional.of("see the log"), lastRun().message());
+    }
+
+    @Test
+    void lostClaimIsRepeatedAfterAPauseAndAPendingOneIsNot() {
+        cluster.b.state = NodeState.LEFT;
+        a.lost.add(JobDecision.ClaimRun.class);
+        cluster.millis = HOUR;
+
+        cluster.run(410);
+        assertEquals(3, a.decided(JobDecision.ClaimRun.class).size());
+
+        cluster.millis += 200;
+        assertEquals(
+                1, a.rules.decide(a.snapshot(), cluster.nanos(), cluster.now()).size());
+        a.rules.withdraw(JOB, cluster.nanos());
+        cluster.run(1_000);
+        assertEquals(3, a.decided(JobDecision.ClaimRun.class).size());
+        assertFalse(a.rules.isDone(), "the claim may succeed");
+    }
+
+    @Test
+    void lostRegistrationIsRepeatedAfterItsTimeout() {
+        cluster.b.lost.add(JobDecision.StoreJob.class);
+        cluster.b.register(HOURLY, JobOptions.DEFAULT);
+
+        cluster.run(JobDecision.WRITE_TIMEOUT.toMillis());
+        assertEquals(1, cluster.b.decided(JobDecision.StoreJob.class).size());
+        cluster.b.lost.clear();
+        cluster.run(10);
+        assertEquals(List.of("a", "b"), cluster.job().nodes());
+
+        cluster.b.rules.withdraw(JOB, cluster.nanos());
+        cluster.run(240);
+        assertEquals(List.of("a", "b"), cluster.job().nodes());
+        cluster.run(10);
+        assertEquals(List.of("a"), cluster.job().nodes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nodeDoesNotTakeTheClaimOfAnotherProcessForItsOwn(boolean isOfItsNode) {
+        cluster.millis = HOUR;
+        JobDecision.ClaimRun won = unansweredClaim();
+        JobCluster.Instance loser = isOfItsNode ? a : cluster.b;
+        a.state = NodeState.OFFLINE;
+        loser.restart();
+        loser.lost.addAll(List.of(JobDecision.ClaimRun.class, JobDecision.StoreJob.class));
+        loser.register(HOURLY, JobOptions.DEFAULT);
+        cluster.run(500);
+        assertFalse(loser.decided(JobDecision.ClaimRun.class).isEmpty());
+
+        cluster.apply(JobCommands.of(won)).orElseThrow();
+        cluster.run(500);
+
+        assertEquals(List.of(), cluster.runs());
+    }
+
+    @Test
+    void runThatWaitsForItsFirstRenewalDoesNotBeginAfterARecovery() {
+        cluster.millis = HOUR;
+        cluster.apply(JobCommands.of(unansweredClaim())).orElseThrow();
+        cluster.millis += 30_000;
+        a.lost.add(JobDecision.RenewRun.class);
+        cluster.run(100);
+
+        a.rules.leasesLostAt(OptionalLong.of(cluster.nanos()));
+        a.lost.clear();
+        cluster.run(1_000);
+
+        assertEquals(List.of(), cluster.runs());
+    }
+
+    @Test
+    void overdueJobIsAnAlertOnlyAfterThreeSeconds() {
+        a.state = NodeState.OFFLINE;
+        cluster.millis = HOUR + 20_000;
+
+        cluster.run(3_000);
+        assertEquals(List.of(List.of(), cluster.nanos()), List.of(cluster.alerts(), cluster.b.rules.deadlineNanos()));
+        cluster.run(10);
+
+        assertEquals(List.of("overdue"), cluster.alerts());
+        assertTrue(cluster.job().problem().orElseThrow().endsWith("no instance that has the job is online"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"119, RUNNING", "121, HANGING"})
+    void runWithAFixedDelayHangsAnHourAfterThatDelay(int minutes, JobState expected) {
+        a.register(HOURLY, JobOptions.DEFAULT.withFixedDelay());
+        cluster.run(1_000);
+        cluster.runAt(2);
+
+        cluster.millis += minutes * 60_000L;
+
+        assertEquals(
+                List.of(expected, Optional.empty()),
+                List.of(cluster.job().state(), cluster.job().next()));
+        assertEquals(
+                expected == JobState.HANGING, cluster.job().problem().orElse("").contains("has not ended"));
+        cluster.b.isConnected = false;
+        assertEquals(JobState.UNKNOWN, cluster.job().state());
+    }
+
+    @Test
+    void manyJobsAreSharedAndEachIsClaimedOnce() {
+        for (JobCluster.Instance node : List.of(a, cluster.b)) {
+            IntStream.range(0, 20)
+                    .forEach(number -> node.rules.enter(
+                            "job-" + number,
+                            DueTimes.of(HOURLY, JobOptions.DEFAULT),
+                            true,
+                            JobOptions.DEFAULT,
+                            cluster.now()));
+        }
+        cluster.run(2_000);
+        cluster.millis = HOUR;
+
+        cluster.run(10);
+        assertTrue(a.rules.isWaitingForOthers());
+        cluster.run(10);
+
+        assertEquals(21, cluster.begun.size());
+        assertEquals(10.0, cluster.b.decided(JobDecision.Begin.class).size(), 5);
     }
 
     private ScheduledRun lastRun() {
