@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.status.ProblemCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -31,11 +32,7 @@ class KeepRunningTest {
         }
         cluster.beginMaintenance(0);
         cluster.run(20);
-        assertEquals(
-                1,
-                cluster.trace.stream()
-                        .filter(line -> line.endsWith("starts the package"))
-                        .count());
+        assertEquals(1, starts());
         assertEquals(List.of(holder), cluster.running());
         assertEquals(List.of(), cluster.alerts);
 
@@ -67,6 +64,43 @@ class KeepRunningTest {
 
         assertFalse(holder.programRuns);
         assertEquals(1, cluster.running().size());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "AGENT"})
+    void isBlockedUntilItsServerCanUseItsFileAgain(SimCluster.Fence fence) {
+        begin(fence, Map.of());
+        close();
+        holder.hasControl = false;
+        start();
+        assertEquals(PackageState.BLOCKED, cluster.shown().state());
+
+        cluster.beginMaintenance(0);
+        cluster.run(120);
+        assertEquals(PackageState.BLOCKED, cluster.shown().state());
+        assertEquals(List.of(ProblemCode.PACKAGE_BLOCKED), cluster.alarms());
+        assertEquals(List.of(holder), cluster.running());
+
+        holder.hasControl = true;
+        cluster.run(20);
+        assertEquals(List.of(), cluster.alarms());
+        assertEquals(List.of(holder), cluster.running());
+        assertEquals(1, starts());
+    }
+
+    @Test
+    void forcedMoveReleasesWhatCannotBeAdopted() {
+        begin(SimCluster.Fence.NONE, Map.of());
+        close();
+        holder.hasControl = false;
+        holder.powerOff();
+        start();
+        cluster.beginMaintenance(0);
+        cluster.run(10);
+
+        assertTrue(cluster.change(PackageChange.move(SimCluster.NAME, "n2").forced(true)));
+        cluster.run(20);
+        assertEquals(List.of(cluster.hosts.get(1)), cluster.running());
     }
 
     @Test
@@ -125,6 +159,12 @@ class KeepRunningTest {
         cluster.define(variables);
         cluster.change(PackageChange.move(SimCluster.NAME, holder.name));
         cluster.run(15);
+    }
+
+    private long starts() {
+        return cluster.trace.stream()
+                .filter(line -> line.endsWith("starts the package"))
+                .count();
     }
 
     private void close() {

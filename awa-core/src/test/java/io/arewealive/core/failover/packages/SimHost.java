@@ -63,6 +63,7 @@ final class SimHost {
     boolean programRuns;
     boolean isRetired;
     HostFacts facts = HostFacts.UNKNOWN;
+    boolean hasControl = true;
     boolean isInMaintenance;
     OptionalLong stoppedNanos = OptionalLong.empty();
 

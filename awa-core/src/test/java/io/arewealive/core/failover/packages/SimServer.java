@@ -114,7 +114,8 @@ class SimServer implements LocalNode {
             return;
         }
         machine.decide(
-                        new PackageRules(packages, new PackageRelations(packages.definitions()), any -> true),
+                        new PackageRules(
+                                packages, new PackageRelations(packages.definitions()), any -> host.hasControl),
                         this,
                         cluster.now)
                 .forEach(this::execute);

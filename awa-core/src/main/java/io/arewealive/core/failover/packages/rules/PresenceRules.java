@@ -49,12 +49,13 @@ final class PresenceRules {
         }
         Presence next = runs.current()
                 .map(run -> ofRun(step, stored, run))
-                .orElseGet(() -> runs.awaitsAdoption(step) ? stored : ofProbe(step, stored));
+                .orElseGet(() -> runs.awaitsAdoption(step) ? ofKept(step, stored) : ofProbe(step, stored));
         if (next.equals(stored)) {
             return Optional.empty();
         }
         Change change = step.writes().presence(next);
-        if (next.state() == State.STARTED || next.state() == State.KEPT) {
+        if (next.state() == State.STARTED
+                || (next.state() == State.KEPT && runs.current().isPresent())) {
             change = change.and(new Change(new KvWrite.RequireLease(next.run().token())));
         } else if (wasLate && stored.state() == State.PRESUMED && !next.mayRun()) {
             change = change.and(new Change(List.of(), List.of(new PresenceEvents(step.view(), next).stoppedLate())));
@@ -89,6 +90,17 @@ final class PresenceRules {
         return stored.state() == State.STARTED || stored.state() == State.CHECKING || !isStillRunning(step)
                 ? checking(step, stored)
                 : stray(step, stored, State.FOUND, run, "its lease has ended there, but its stop is not complete");
+    }
+
+    /** Without a control, this node can neither supervise nor stop what its former process has left running. */
+    private static Presence ofKept(PackageStep step, Presence stored) {
+        if (step.hasControl()) {
+            return stored;
+        }
+        Optional<String> defect = step.local().defect();
+        return stored.withDefect(defect)
+                .withProblem("its server has left it running, and cannot adopt it: "
+                        + defect.orElse("it has no file for the package, or may not assign its addresses"));
     }
 
     private Presence ofProbe(PackageStep step, Presence stored) {
