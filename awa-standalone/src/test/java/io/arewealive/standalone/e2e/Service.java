@@ -170,7 +170,7 @@ final class Service implements AutoCloseable {
         });
     }
 
-    private Process process(int number) {
+    Process process(int number) {
         return Optional.ofNullable(processes.get(number)).orElseThrow();
     }
 
