@@ -34,6 +34,13 @@ def check_all(severity: str) -> None:
         print(f"{kind}: one alarm for each code as {severity}")
 
 
+def check_second_host() -> None:
+    raised = set(re.findall(r"\[([\w-]+)\]", " ".join(zabbix.reports("second", "JMX"))))
+    assert {"pool-exhausted", "hook-failed", "fence-unavailable", "database-unavailable"} <= raised, raised
+    assert not {"job-failed", "instance-lost", "service-down"} & raised, raised
+    print("a second JMX host adds what only its node may know")
+
+
 def check_silent(why: str) -> None:
     for kind in TEMPLATES:
         assert not open_problems(kind), (kind, why, open_problems(kind))
@@ -41,10 +48,13 @@ def check_silent(why: str) -> None:
 
 
 lab = Lab()
-lab.name("demo.test", ["127.0.0.1"])
+lab.name("demo.test second.test", ["127.0.0.1"])
 zabbix = Zabbix(lab, Postgres(lab, 5439), cache_seconds=2)
 node = lab.start_java("node", "127.0.0.1", "AllProblems")
 zabbix.add("demo")
+zabbix.add("second")
+zabbix.call("host.delete", [zabbix.hosts["second", "SNMP"]])
+zabbix.call("usermacro.create", {"hostid": zabbix.hosts["second", "JMX"], "macro": "{$AWA.PROBLEMS}", "value": "own"})
 zabbix.upgrade_and_start(lambda template: re.sub(r"delay: \d+[sm]", "delay: 4s", template))
 wait("Zabbix has discovered everything", lambda: zabbix.is_watching("demo"), 120,
      lambda: [item for kind in TEMPLATES for item in zabbix.items("demo", kind) if item["error"]])
@@ -54,6 +64,7 @@ show("info")
 assert not any(zabbix.reports("demo", kind) for kind in TEMPLATES), [zabbix.reports("demo", kind) for kind in TEMPLATES]
 show("warning")
 check_all("warning")
+check_second_host()
 show("info")
 check_silent("for information, as during maintenance")
 show("critical")

@@ -29,13 +29,19 @@ zabbix_export:
             - type: JAVASCRIPT
               parameters:
                 - |
+                  // Problems that other nodes may not know, and whose subject is not the node.
+                  var LOCAL = ['database-behind', 'database-unavailable', 'fence-unavailable', 'handler-failed', 'hook-failed', 'hook-not-stopped',
+                    'interface-failed', 'leader-task-not-stopped', 'messages-refused', 'node-isolated', 'package-not-recorded', 'pool-exhausted',
+                    'store-failed', 'tie-breaker-unavailable'];
+
                   // Returns the alarms that have a trigger for the problem, and otherwise that of its code.
                   function keysOf(code, severity, subject, bean) {
                     if (code === 'no-quorum') return ['quorum'];
                     if (code === 'node-offline' && severity === 'critical') return ['offline', 'node ' + subject];
                     if (code === 'node-left') return ['left'];
                     if (code === 'node-behind' && bean.Synced !== 'true') return ['synced'];
-                    if ('{$AWA.PROBLEMS}' === 'own' && subject !== bean.Viewer) return [];
+                    var isOwn = subject === bean.Viewer || LOCAL.indexOf(code) >= 0 || (code === 'package-not-stopped' && bean.Quorum !== 'true');
+                    if ('{$AWA.PROBLEMS}' === 'own' && !isOwn) return [];
                     return ['code ' + (code === 'node-offline' ? 'instance-lost' : code)]; // its code a few seconds later
                   }
 
@@ -512,7 +518,7 @@ zabbix_export:
       macros:
         - macro: '{$AWA.PROBLEMS}'
           value: all
-          description: 'all, or own for only the problems that name this node. Keep all on one host of each cluster.'
+          description: 'all, or own for only the problems that name this node or that others may not know. Keep all on one host of each cluster.'
         - macro: '{$AWA.JMX.USER}'
           value: zabbix
           description: 'A user of awa.jmx.users with the role monitor.'
