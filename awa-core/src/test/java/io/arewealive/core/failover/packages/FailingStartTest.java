@@ -2,6 +2,7 @@ package io.arewealive.core.failover.packages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus.PackageState;
@@ -27,6 +28,22 @@ class FailingStartTest {
         cluster.hosts.forEach(host -> host.behaviors.clear());
         cluster.run(60);
         assertEquals(List.of(), cluster.alarms());
+    }
+
+    @Test
+    void restartOfTheOnlyWorkingNodeDoesNotWaitForTheOthers() {
+        SimHost holder = cluster.hosts.get(0);
+        cluster.hosts.subList(1, 3).forEach(host -> host.behaviors.put(SimHost.Word.START, SimHost.Behavior.FAIL));
+        cluster.define(Map.of("start_timeout", "60", "preferred_owner", "n1"));
+        cluster.run(40);
+
+        holder.server.orElseThrow().close();
+        cluster.run(40); // a simulated start takes up to half of its limit
+        assertTrue(holder.server.isEmpty(), "the server has ended");
+
+        holder.startServer();
+        cluster.run(60);
+        assertEquals(List.of(holder), cluster.running());
     }
 
     @Test

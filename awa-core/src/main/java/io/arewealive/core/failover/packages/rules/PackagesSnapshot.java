@@ -154,7 +154,18 @@ public record PackagesSnapshot(
                 .map(PackageStatus::state)
                 .filter(PackageState::isRunning)
                 .isPresent();
-        return !runs && status.quorum() && desired(name).desired().run() && hasSuccessor(name) && !isOwnProbeAwaited();
+        return !runs
+                && status.quorum()
+                && desired(name).desired().run()
+                && hasSuccessor(name)
+                && !hasFailedElsewhere(view(name))
+                && !isOwnProbeAwaited();
+    }
+
+    /** This node may be the only one that can run the package, so its restart must not wait for further attempts. */
+    private boolean hasFailedElsewhere(PackageView view) {
+        return view.lastFailure().isPresent()
+                && view.report().filter(last -> last.node().equals(self())).isEmpty();
     }
 
     /** A closing node no longer probes. If a command begins a new round meanwhile, the other nodes start nothing until it has left. */
