@@ -369,6 +369,14 @@ class CheckAwaIT {
     }
 
     @Test
+    void packageBetweenTwoNodesIsOk() throws Exception {
+        awa.set(Section.PACKAGES, List.of(Examples.database(PackageState.WAITING, "")));
+        awa.report(problem(ProblemCode.PACKAGE_NOT_RUNNING, Severity.INFO, "package db"));
+
+        assertEquals(0, check("127.0.0.1:" + port, "--package db").exitCode());
+    }
+
+    @Test
     void failedFenceIsNamedInOneLine() throws Exception {
         awa.set(Section.PACKAGES, List.of(Examples.database(PackageState.BLOCKED, "")));
         awa.report(new Problem(

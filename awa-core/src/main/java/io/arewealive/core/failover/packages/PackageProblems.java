@@ -15,6 +15,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
 
 /** The problems of packages that the status reports. */
 public final class PackageProblems {
+    /** How long the election after a clean stop may take. */
+    private static final Duration HANDOVER = Duration.ofSeconds(5);
+
     private PackageProblems() {}
 
     /**
@@ -271,12 +275,28 @@ public final class PackageProblems {
                         "repair its stop and status commands there; until then that node does not start it"));
     }
 
+    private static boolean isBeingHandedOver(PackageView view) {
+        return !view.candidates().stream().allMatch(view::isLost)
+                && view.report()
+                        .filter(last -> last.state() == PackageState.HALTED && !last.isMissed())
+                        .filter(last -> last.since().plus(HANDOVER).isAfter(view.now()))
+                        .isPresent();
+    }
+
     private static Optional<Problem> problem(PackageStatus each, PackageView view, Wording wording) {
         if (each.state() == PackageState.DEGRADED
                 && view.presences().filter(view::hasLease).anyMatch(Presence::lacksLink)) {
             return Optional.empty(); // HostProblems reports that
         }
         String subject = "package " + each.name();
+        if (each.state() == PackageState.WAITING && isBeingHandedOver(view)) {
+            return Optional.of(new Problem(
+                    ProblemCode.PACKAGE_NOT_RUNNING,
+                    Severity.INFO,
+                    subject,
+                    "it has stopped, and its next node is being elected",
+                    "wait a few seconds"));
+        }
         String explain = wording.name(Remedies.explainPackage(each.name()));
         return switch (each.state()) {
             case BLOCKED ->

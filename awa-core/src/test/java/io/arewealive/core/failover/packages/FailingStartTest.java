@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.failover.PackageChange;
-import io.arewealive.failover.PackageStatus.PackageState;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -47,15 +46,25 @@ class FailingStartTest {
     }
 
     @Test
-    void startOfAPlannedMoveIsSilent() {
+    void handoverThatNoNodeAcceptsIsAnAlarm() {
+        cluster.hosts.subList(0, 2).forEach(host -> host.behaviors.put(SimHost.Word.START, SimHost.Behavior.FAIL));
+        cluster.define(Map.of("preferred_owner", "n1 n2 n3"));
+        cluster.run(30);
+        assertEquals(List.of(cluster.hosts.get(2)), cluster.running());
+
+        cluster.hosts.get(2).isInMaintenance = true;
+        cluster.run(10);
+        assertNotEquals(List.of(), cluster.alarms(), cluster.shown()::toString);
+    }
+
+    @Test
+    void plannedMoveIsSilentAtEveryMoment() {
         cluster.define(Map.of("start_timeout", "20", "preferred_owner", "n1"));
         cluster.run(30);
         cluster.change(PackageChange.move(SimCluster.NAME, "n2"));
         for (int tick = 0; tick < 150; tick++) {
             cluster.tick();
-            if (cluster.shown().state() == PackageState.STARTING) {
-                assertEquals(List.of(), cluster.alarms());
-            }
+            assertEquals(List.of(), cluster.alarms(), cluster.shown()::toString);
         }
         assertEquals(List.of(cluster.hosts.get(1)), cluster.running());
     }
