@@ -46,6 +46,23 @@ class FailingStartTest {
     }
 
     @Test
+    void moveToANodeWhereItHasJustFailedWaitsWithoutARestart() {
+        SimHost repaired = cluster.hosts.get(0);
+        repaired.behaviors.put(SimHost.Word.START, SimHost.Behavior.FAIL);
+        cluster.define(Map.of("preferred_owner", "n1 n2"));
+        cluster.run(20);
+        repaired.behaviors.clear();
+
+        cluster.change(PackageChange.move(SimCluster.NAME, repaired.name));
+        for (int tick = 0; tick < 150; tick++) {
+            cluster.tick();
+            assertEquals(List.of(cluster.hosts.get(1)), cluster.running());
+        }
+        cluster.run(30);
+        assertEquals(List.of(repaired), cluster.running());
+    }
+
+    @Test
     void handoverThatNoNodeAcceptsIsAnAlarm() {
         cluster.hosts.subList(0, 2).forEach(host -> host.behaviors.put(SimHost.Word.START, SimHost.Behavior.FAIL));
         cluster.define(Map.of("preferred_owner", "n1 n2 n3"));

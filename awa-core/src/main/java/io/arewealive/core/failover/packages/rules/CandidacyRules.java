@@ -17,6 +17,10 @@ public final class CandidacyRules {
     /** When this node first saw a reason to move, and whether it has acted on it. */
     private record PendingMove(String reason, long sinceNanos, boolean done) {}
 
+    /** When the pause after a failure on this node began, and the revision of the desired state then. */
+    private record Failure(long nanos, long desiredRevision) {}
+
+    private Optional<Failure> failure = Optional.empty();
     private Optional<PendingMove> move = Optional.empty();
     private OptionalLong wantedNanos = OptionalLong.empty();
     private OptionalLong closingNanos = OptionalLong.empty();
@@ -37,10 +41,13 @@ public final class CandidacyRules {
         if (step.local().isClosing() && closingNanos.isEmpty()) {
             closingNanos = OptionalLong.of(step.nanos());
         }
-        Optional<LeadershipOptions> options =
-                isFit && view.isDefined() && closingNanos.isEmpty() && !isBlockedOnEarlierVersion(step)
-                        ? step.placement().options(view.name())
-                        : Optional.empty();
+        Optional<LeadershipOptions> options = isFit
+                        && view.isDefined()
+                        && closingNanos.isEmpty()
+                        && !isBlockedOnEarlierVersion(step)
+                        && (hasRun || !isMovedHereTooSoon(step))
+                ? step.placement().options(view.name())
+                : Optional.empty();
         Optional<PackageDecision.Enter> entered = step.local().candidacy();
         if (entered.isEmpty()) {
             options.filter(any -> !hasRun && mayEnter(step))
@@ -56,6 +63,18 @@ public final class CandidacyRules {
             }
             moveIfNeeded(step, hasRun);
         }
+    }
+
+    /** The holder would stop the package for a candidate that does not claim it yet, and would not repeat the move. */
+    private boolean isMovedHereTooSoon(PackageStep step) {
+        return failure.filter(last -> !step.hasElapsed(last.nanos(), PackageRules.FAILURE_PAUSE)
+                                && last.desiredRevision() != desiredRevision(step))
+                        .isPresent()
+                && step.view().desired().move().equals(Optional.of(step.self().name()));
+    }
+
+    private static long desiredRevision(PackageStep step) {
+        return step.placement().packages().desired(step.view().name()).revision();
     }
 
     /** Such a node ends the blocked state only while the package has no holder. */
@@ -112,6 +131,9 @@ public final class CandidacyRules {
     }
 
     void resign(PackageStep step, Duration pause) {
+        if (pause.equals(PackageRules.FAILURE_PAUSE)) {
+            failure = Optional.of(new Failure(step.nanos(), desiredRevision(step)));
+        }
         giveUp(step, new PackageDecision.Resign(pause));
     }
 
