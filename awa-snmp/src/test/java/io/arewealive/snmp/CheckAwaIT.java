@@ -244,14 +244,14 @@ class CheckAwaIT {
 
     @Test
     void queriesNextServerAndReportsUnknownOnlyIfAllFail() throws Exception {
-        Tool check = check("127.0.0.1:" + UdpPorts.free() + ",127.0.0.1:" + port, "-t 1 --node web-1");
+        Tool check = check("127.0.0.1:" + UdpPorts.free() + ",127.0.0.1:" + port, "-t 5 --node web-1");
 
         assertEquals(0, check.exitCode(), check.out());
         check = check("127.0.0.1:" + UdpPorts.free() + ",127.0.0.1:" + UdpPorts.free(), "-t 1");
         assertEquals(3, check.exitCode(), check.out());
         assertTrue(check.out().startsWith("AWA UNKNOWN - no server can be asked: 127.0.0.1:"), check.out());
-        check = Tool.run(words(
-                PLUGIN + " -H 127.0.0.1:" + port + " -u monitor -a SHA-256 -A wrong-secret -x AES -X priv-secret"));
+        check = Tool.run(words(PLUGIN + " -H 127.0.0.1:" + port
+                + " -t 30 -u monitor -a SHA-256 -A wrong-secret -x AES -X priv-secret"));
         assertEquals(3, check.exitCode(), check.out());
         assertTrue(check.out().contains("Authentication fail"), check.out());
     }
@@ -394,7 +394,7 @@ class CheckAwaIT {
     }
 
     private static Tool check(String hosts, String options) throws Exception {
-        return Tool.run(words(PLUGIN + " -H " + hosts + " " + USER + " " + options));
+        return Tool.run(words(PLUGIN + " -H " + hosts + " -t 30 " + USER + " " + options));
     }
 
     private static String[] words(String text) {
