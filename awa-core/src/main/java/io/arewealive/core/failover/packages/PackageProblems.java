@@ -279,7 +279,8 @@ public final class PackageProblems {
         return !view.candidates().stream().allMatch(view::isLost)
                 && view.report()
                         .filter(last -> last.state() == PackageState.HALTED && !last.isMissed())
-                        .filter(last -> last.since().plus(HANDOVER).isAfter(view.now()))
+                        .filter(last ->
+                                Duration.between(last.since(), view.now()).abs().compareTo(HANDOVER) < 0)
                         .isPresent();
     }
 
