@@ -18,6 +18,7 @@ import io.arewealive.failover.JobState;
 import io.arewealive.failover.Schedule;
 import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.Interruption;
+import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.NodeState;
 import java.time.Duration;
@@ -336,6 +337,84 @@ class JobRulesTest {
 
         assertEquals(21, cluster.begun.size());
         assertEquals(10.0, cluster.b.decided(JobDecision.Begin.class).size(), 5);
+    }
+
+    @Test
+    void jobsBeyondTheLimitOfPendingWritesFollowAtOnce() {
+        cluster.b.state = NodeState.LEFT;
+        IntStream.range(0, 260)
+                .forEach(number -> a.rules.enter(
+                        "job-" + number,
+                        DueTimes.of(HOURLY, JobOptions.DEFAULT),
+                        true,
+                        JobOptions.DEFAULT,
+                        cluster.now()));
+        cluster.run(30);
+        assertEquals(261, a.snapshot().entries().size());
+
+        cluster.millis = HOUR;
+        cluster.run(30);
+
+        assertEquals(261, cluster.begun.size());
+    }
+
+    @Test
+    void runIsInterruptedIfItsNodeSeesOnlyTheLeaseOfItsSuccessor() {
+        cluster.runAt(1);
+        String key = JobRecords.RUN_LEASES.key(JOB);
+        KvValue holder = cluster.store.find(key).orElseThrow().value();
+        cluster.expireLease();
+
+        cluster.apply(new Command.Write(new KvWrite.All(
+                List.of(new KvWrite.Grant(Duration.ofMinutes(1)), new KvWrite.Set(key, holder, KvWrite.NEW_LEASE)))));
+        cluster.run(10);
+        assertEquals(List.of(Interruption.LEASE_LOST), a.interruptions);
+        a.rules.declined(JOB, cluster.now());
+        cluster.run(500);
+
+        assertEquals(JobState.FAILED, cluster.job().state());
+        assertTrue(cluster.store.term(2).isPresent());
+    }
+
+    @Test
+    void runOfARemovedJobIsLeftToItsCallerByDefault() {
+        cluster.runAt(1);
+
+        a.rules.withdraw(JOB, cluster.nanos());
+        cluster.run(500);
+        assertEquals(List.of(), a.interruptions);
+        a.rules.declined(JOB, cluster.now());
+        cluster.run(100);
+
+        assertTrue(a.rules.isDone());
+        assertEquals(List.of(), a.decided(JobDecision.ReleaseRun.class), "one write ends both the run and its lease");
+    }
+
+    @Test
+    void runIsInterruptedAtItsTimeLimitAndItsFailureIsShownDuringTheNextOne() {
+        a.register(HOURLY, JobOptions.DEFAULT.withTimeLimit(Duration.ofSeconds(2)));
+        cluster.run(1_000);
+        cluster.runAt(1);
+        assertEquals((HOUR + 2_010) * 1_000_000, a.rules.deadlineNanos());
+        cluster.run(1_520);
+        assertEquals(List.of(Interruption.TIME_LIMIT), a.interruptions);
+        a.fail();
+
+        cluster.runAt(2);
+
+        assertTrue(cluster.job().problem().orElseThrow().endsWith("disk full"), cluster.job()::toString);
+    }
+
+    @Test
+    void dueTimeOfADeletedRecordIsNotClaimedAgain() {
+        cluster.runAt(1);
+        a.succeed();
+
+        cluster.apply(new Command.Write(new KvWrite.Unset(JobRecords.RUNS.key(JOB))))
+                .orElseThrow();
+        cluster.run(2_000);
+
+        assertEquals(1, a.decided(JobDecision.ClaimRun.class).size());
     }
 
     private ScheduledRun lastRun() {
