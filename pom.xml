@@ -77,11 +77,8 @@
     <test.only></test.only>
     <test.excluded>long,netns</test.excluded>
 
-    <!-- The integration tests of "mvn verify", one for each interface. The profile remaining runs all others. -->
-    <test.interfaces>
-      RealNodeContractIT, LeadershipIT, ServerIT, RemoteAwaIT, AgentIT, WebServerIT, AutoConfigurationIT, AwaLockProviderIT, ControlScriptIT,
-      FileLogRealIT, PostgresDiscoveryTableIT, PostgresTieBreakerIT
-    </test.interfaces>
+    <!-- The integration tests of "mvn verify", one for each interface; a blank would become a part of a name. The profile remaining runs all others. -->
+    <test.interfaces>RealNodeContractIT,LeadershipIT,ServerIT,RemoteAwaIT,AgentIT,WebServerIT,AutoConfigurationIT,AwaLockProviderIT,ControlScriptIT,FileLogRealIT,PostgresDiscoveryTableIT,PostgresTieBreakerIT</test.interfaces>
     <test.included-its>${test.interfaces}</test.included-its>
     <test.excluded-its>none</test.excluded-its>
     <test.server-forks>4</test.server-forks>
