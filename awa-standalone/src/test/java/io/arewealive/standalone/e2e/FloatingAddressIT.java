@@ -2,6 +2,7 @@ package io.arewealive.standalone.e2e;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -164,6 +165,9 @@ class FloatingAddressIT {
                 .until(() -> network.hasAddress(3, "10.78.0.50") && network.hasAddress(3, "10.78.0.52"));
         assertTrue(awa(3, "status").out().contains("has no link on n1"));
         assertTrue(network.hasAddress(1, "10.78.0.51"));
+        assertFalse(
+                Files.readString(home.resolve("n1.server")).contains("is taken"),
+                "the ARP reply of an own interface counted as that of another host");
     }
 
     @Test

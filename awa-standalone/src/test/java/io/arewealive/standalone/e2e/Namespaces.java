@@ -112,7 +112,7 @@ final class Namespaces implements AutoCloseable {
         in(number, "address add " + address + " dev eth0 nodad");
     }
 
-    /** Adds the interface eth1, which leads to no other host. */
+    /** Adds the interface eth1, which leads only to another interface of this host. */
     void addSecondInterface(int number, String address) {
         in(number, "link add eth1 up type veth peer name port1");
         in(number, "address add " + address + " dev eth1");

@@ -11,6 +11,7 @@ import java.net.Inet6Address;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -168,7 +169,18 @@ final class PlacedAddress {
         }
         Matcher reply = REPLY.matcher(
                 call(answer, "arping", "-D", "-c", "1", "-I", device, ip()).out());
-        return reply.find() ? Optional.of(isTaken(reply.group(1) + " answers")) : Optional.empty();
+        return reply.find() && isOfAnotherHost(reply.group(1))
+                ? Optional.of(isTaken(reply.group(1) + " answers"))
+                : Optional.empty();
+    }
+
+    /**
+     * Linux answers for its addresses on every interface, so a host with two interfaces on one switch replies to itself. {@link
+     * NetworkInterface} omits interfaces without an IP address, which reply too.
+     */
+    private boolean isOfAnotherHost(String hardwareAddress) throws InterruptedException {
+        Execution links = call(CALL_TIMEOUT, "ip", "-brief", "link", "show");
+        return links.isDone() && !links.out().contains(hardwareAddress.toLowerCase(Locale.ROOT));
     }
 
     /**
