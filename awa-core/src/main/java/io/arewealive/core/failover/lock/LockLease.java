@@ -78,7 +78,7 @@ final class LockLease {
 
     /** Ends the lease. A repetition does no harm, because no other holder gets its number. */
     void revoke(Consumer<Outcome> then) {
-        context.store().submit(new Command.Write(new KvWrite.Revoke(number)), WRITE_TIMEOUT, outcome -> {
+        context.write(new KvWrite.Revoke(number), WRITE_TIMEOUT, outcome -> {
             if (outcome.isDone() || outcome.isRefused(Refusal.LEASE_GONE)) {
                 number = 0;
             }
@@ -120,7 +120,7 @@ final class LockLease {
     }
 
     private void write(List<KvWrite> writes, Duration timeout, Consumer<Outcome> then) {
-        context.store().submit(new Command.Write(new KvWrite.All(writes)), timeout, outcome -> {
+        context.write(new KvWrite.All(writes), timeout, outcome -> {
             if (outcome instanceof Outcome.Unknown) {
                 inDoubt = Optional.of(outcome.commandId());
             }

@@ -68,13 +68,9 @@ public final class CandidacyRules {
     /** The holder would stop the package for a candidate that does not claim it yet, and would not repeat the move. */
     private boolean isMovedHereTooSoon(PackageStep step) {
         return failure.filter(last -> !step.hasElapsed(last.nanos(), PackageRules.FAILURE_PAUSE)
-                                && last.desiredRevision() != desiredRevision(step))
+                                && last.desiredRevision() != step.desiredRevision())
                         .isPresent()
                 && step.view().desired().move().equals(Optional.of(step.self().name()));
-    }
-
-    private static long desiredRevision(PackageStep step) {
-        return step.placement().packages().desired(step.view().name()).revision();
     }
 
     /** Such a node ends the blocked state only while the package has no holder. */
@@ -132,7 +128,7 @@ public final class CandidacyRules {
 
     void resign(PackageStep step, Duration pause) {
         if (pause.equals(PackageRules.FAILURE_PAUSE)) {
-            failure = Optional.of(new Failure(step.nanos(), desiredRevision(step)));
+            failure = Optional.of(new Failure(step.nanos(), step.desiredRevision()));
         }
         giveUp(step, new PackageDecision.Resign(pause));
     }

@@ -98,6 +98,11 @@ record PackageStep(
                 .isPresent();
     }
 
+    /** Returns the revision of the desired state, which each command of an operator changes. */
+    long desiredRevision() {
+        return placement().packages().desired(view.name()).revision();
+    }
+
     Presence.Host self() {
         NodeId id = view.status().viewerId();
         return new Presence.Host(

@@ -33,8 +33,7 @@ final class ResumptionRules {
     void decide(PackageStep step) {
         if (call == 0 && step.local().isClosing() && step.view().isInMaintenance() && runs.isRunning()) {
             closingNanos = step.nanos();
-            checkedRevision =
-                    step.placement().packages().desired(step.view().name()).revision();
+            checkedRevision = step.desiredRevision();
             call = step.call(PackageDecision.Check::new);
         }
     }
