@@ -180,7 +180,9 @@ public enum ProblemCode {
     /** The network interface for an address of a package has no link. */
     PACKAGE_LINK_DOWN,
     /** The files of a package name different resources on its nodes. */
-    PACKAGE_FILES_DIFFER;
+    PACKAGE_FILES_DIFFER,
+    /** The loss of one zone would stop all writes. */
+    ZONE_ESSENTIAL;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

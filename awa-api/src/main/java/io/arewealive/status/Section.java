@@ -103,9 +103,17 @@ public final class Section<T> {
             List.of("job", "due", "attempt", "node", "outcome", "began", "durationMillis"),
             List.of("message"));
 
+    /** The zones that nodes have named, by name. */
+    public static final Section<ZoneStatus> ZONES = new Section<>(
+            "zones",
+            "The zones that nodes have named, by name.",
+            ZoneStatus.COLUMNS,
+            List.of("name", "nodes", "voters", "essential"),
+            List.of("dependsOn"));
+
     /** All sections in their display order; new ones are appended. */
     public static final List<Section<?>> ALL =
-            List.of(LEADERSHIPS, SCHEDULES, DRIVERS, PACKAGES, SERVICES, INSTANCES, ACTIONS, CHECKS, JOBS, RUNS);
+            List.of(LEADERSHIPS, SCHEDULES, DRIVERS, PACKAGES, SERVICES, INSTANCES, ACTIONS, CHECKS, JOBS, RUNS, ZONES);
 
     private final String name;
     private final String description;

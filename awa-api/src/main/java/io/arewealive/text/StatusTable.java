@@ -6,7 +6,9 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
+import io.arewealive.status.ZoneStatus;
 import io.arewealive.text.TextTable.Cell;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +97,12 @@ public final class StatusTable {
         List<String> lines = new ArrayList<>(screen.broken(headline));
         if (!screen.isFixed()) {
             lines.addAll(table(status, status.nodes(), wide).lines(colours));
+            List<ZoneStatus> zones = status.sections().of(Section.ZONES);
+            if (!zones.isEmpty()) {
+                lines.add(zones.stream()
+                        .map(zone -> zone.name() + " (" + String.join(", ", zone.nodes()) + ")")
+                        .collect(Collectors.joining(", ", "Zones: ", "")));
+            }
             status.problems().forEach(problem -> lines.addAll(lines(problem, colours)));
             return lines;
         }

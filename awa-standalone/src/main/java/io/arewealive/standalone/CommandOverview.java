@@ -46,7 +46,7 @@ final class CommandOverview {
               changes              Show the changes of the node table
               member               Show, add and remove voters
               maintenance          Begin or end maintenance
-              rehearse             Show what the loss of a node would do
+              rehearse             Show what the loss of a node or zone would do
 
             Diagnose and recover:
               doctor               Check this machine and its settings

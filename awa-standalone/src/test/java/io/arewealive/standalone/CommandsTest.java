@@ -43,6 +43,7 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
+import io.arewealive.status.ZoneStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -625,6 +626,44 @@ class CommandsTest {
                 """, run.out());
         assertEquals(1, run.code());
         assertTrue(awa.run("rehearse", "db-2", "--json").out().contains("\"next\": \"db-1\""));
+    }
+
+    @Test
+    void rehearsalOfZoneNamesOnlySuccessorsOutsideOfIt() {
+        var names = List.of("db-1", "db-2", "db-3", "db-4");
+        awa.servers.withStatus(cluster(names.stream()
+                        .map(name -> node(name, NodeState.ONLINE, ""))
+                        .toList())
+                .with(
+                        Section.ZONES,
+                        List.of(
+                                new ZoneStatus(
+                                        "east", names.subList(0, 2), List.of("db-1"), false, List.of("the database")),
+                                new ZoneStatus("db-3", names.subList(2, 4), names.subList(2, 4), true, List.of())))
+                .with(
+                        Section.LEADERSHIPS,
+                        List.of(new LeadershipStatus(
+                                "master",
+                                Optional.of("db-2"),
+                                OptionalLong.of(17),
+                                Optional.of(NOON),
+                                names,
+                                List.of(),
+                                Optional.empty(),
+                                Optional.of("db-1")))));
+
+        var run = awa.run("rehearse", "east");
+
+        assertEquals("""
+                writes continue, unless the zone also contains the database
+                Name    From  To
+                master  db-2  db-3 or db-4
+                """, run.out());
+        assertEquals(0, run.code());
+        assertTrue(awa.run("rehearse", "--zone", "db-3", "--json").out().contains("\"zone\": \"db-3\""));
+        assertEquals(1, awa.run("rehearse", "--zone", "db-3").code());
+        assertTrue(awa.run("rehearse", "west").err().contains("no node or zone has the name \"west\""));
+        assertTrue(awa.run("status").out().contains("Zones: east (db-1, db-2), db-3 (db-3, db-4)"));
     }
 
     private static Event takeover(long number, EventType type, String what) {

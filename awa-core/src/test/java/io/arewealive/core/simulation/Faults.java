@@ -112,9 +112,12 @@ final class Faults {
                 .filter(each -> each.raft().role() == RaftRole.LEADER && random.nextInt(3) == 0)
                 .findFirst()
                 .orElse(simulation.any(running));
-        List<SimHost> group = running.stream()
-                .filter(each -> each == host || random.nextInt(5) < 2)
-                .toList();
+        List<SimHost> group = cluster.zoneOf(host)
+                .filter(any -> random.nextBoolean())
+                .map(simulation::runningIn)
+                .orElseGet(() -> running.stream()
+                        .filter(each -> each == host || random.nextInt(5) < 2)
+                        .toList());
         long nanos = random.nextLong(Plan.any(random, 1, 3, 3, 12) * SECOND);
         Kind kind = simulation.any(simulation.plan.faults());
         simulation.trace.print("FAULT", kind + " of " + host + " or " + group + " for " + nanos / MILLI + " ms");

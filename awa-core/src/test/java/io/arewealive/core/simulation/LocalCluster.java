@@ -153,7 +153,11 @@ public final class LocalCluster {
     LivenessTiming liveness = LIVENESS;
     Supplier<Disk> disks = MemoryDisk::new;
     public SizeLimits sizes = SizeLimits.STANDARD;
-    int maxVoters = 3;
+    public int maxVoters = 3;
+
+    /** One letter for the zone of each node, repeated for further nodes; a hyphen for a node without one. */
+    public String zones = "-";
+
     public BiConsumer<SimHost, List<Effect>> afterStep = (host, effects) -> {};
 
     private record Link(NodeId from, NodeId to) {}
@@ -345,10 +349,16 @@ public final class LocalCluster {
         updateViews();
     }
 
+    Optional<String> zoneOf(SimHost host) {
+        return Optional.of(String.valueOf(zones.charAt(Math.floorMod(host.number() - 1, zones.length()))))
+                .filter(zone -> !zone.equals("-"));
+    }
+
     public NodeSetup setup(SimHost host) {
         var tuning = new Tuning(liveness, raft, maxVoters, sizes, Map.of());
         return new NodeSetup(
                         host.self,
+                        zoneOf(host),
                         "test",
                         "0",
                         "/data",

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * What a seed has chosen. Each run has only some kinds of work and faults, because all together would hide each other.
  *
  * @param protocol the version that about half of the processes report
+ * @param zones as in {@link LocalCluster#zones}
  * @param faultMillis the mean time between faults
  */
 record Plan(
@@ -26,6 +27,7 @@ record Plan(
         List<Work> work,
         List<Faults.Kind> faults,
         int faultMillis,
+        String zones,
         QuorumSetting quorum) {
     enum Discovery {
         FIRST,
@@ -78,6 +80,7 @@ record Plan(
                 work,
                 faults,
                 any(random, 300, 700, 1_500, 3_000),
+                size > 3 ? any(random, "-", "-", "aabc", "aabbc", "ab", "aab-") : "-",
                 quorum);
     }
 

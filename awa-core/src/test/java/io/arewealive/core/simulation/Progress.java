@@ -17,6 +17,8 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.Section;
+import io.arewealive.status.ZoneStatus;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -64,7 +66,11 @@ final class Progress {
         }
         if (recovers() && mustBecomeRedundant()) {
             assertTrue(await(REDUNDANCY_LIMIT, this::showsRedundancy), "no redundancy");
-            loseOneIfRedundant();
+            if (simulation.plan.zones().equals("-")) {
+                loseOneIfRedundant();
+            } else {
+                loseZoneUnlessEssential();
+            }
         }
         startStopped();
         if (!recovers()) {
@@ -122,6 +128,22 @@ final class Progress {
             lastFaultNanos = simulation.cluster.nanos();
             simulation.cluster.run(DETECTION);
             awaitWork(() -> false).ifPresent(stall -> fail("false redundancy: " + stall));
+        }
+    }
+
+    private void loseZoneUnlessEssential() {
+        simulation.cluster.run(DETECTION);
+        List<ZoneStatus> zones = simulation.running().stream()
+                .filter(host -> host.raft().role() == RaftRole.LEADER)
+                .flatMap(host -> host.snapshot().status().sections().of(Section.ZONES).stream())
+                .filter(zone -> !zone.essential() && !zone.voters().isEmpty())
+                .toList();
+        if (!zones.isEmpty()) {
+            ZoneStatus zone = simulation.any(zones);
+            simulation.trace.reached("zone lost that was not essential", true);
+            simulation.runningIn(zone.name()).forEach(host -> simulation.faults.end(host, true));
+            simulation.cluster.run(DETECTION);
+            requireWork("the loss of " + zone);
         }
     }
 

@@ -47,6 +47,7 @@ final class Simulation extends World {
         cluster.snapshots = NodeSetup.Snapshots.every(random.nextInt(15, 200));
 
         cluster.sizes = plan.sizes();
+        cluster.zones = plan.zones();
         cluster.maxVoters = plan.maxVoters();
         cluster.witness = Optional.of(new SimTieBreaker(random.nextLong())).filter(any -> plan.hasTieBreaker());
         if (plan.discovery() == Plan.Discovery.LIST) {
@@ -143,6 +144,12 @@ final class Simulation extends World {
     List<SimHost> running() {
         return cluster.hosts.values().stream()
                 .filter(host -> host.isUp() && host.databaseCopy.isEmpty())
+                .toList();
+    }
+
+    List<SimHost> runningIn(String zone) {
+        return running().stream()
+                .filter(host -> cluster.zoneOf(host).equals(Optional.of(zone)))
                 .toList();
     }
 

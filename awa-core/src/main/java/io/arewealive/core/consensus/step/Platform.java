@@ -14,15 +14,21 @@ import java.util.stream.Stream;
  * @param java the version of Java
  * @param packageHost its incarnation, if it is set up to run failover packages. Other nodes then wait for its probes
  * @param quorum its {@code awa.discovery.quorum}, if it has a database
+ * @param zone its {@code awa.node.zone}
  */
-public record Platform(Optional<String> java, OptionalLong packageHost, Optional<QuorumSetting> quorum) {
+public record Platform(
+        Optional<String> java, OptionalLong packageHost, Optional<QuorumSetting> quorum, Optional<String> zone) {
 
     /** The platform of a node that does not report any. */
-    public static final Platform UNKNOWN = new Platform(Optional.empty(), OptionalLong.empty(), Optional.empty());
+    public static final Platform UNKNOWN =
+            new Platform(Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty());
 
     /** The platform of this process. */
-    public static final Platform CURRENT =
-            new Platform(Optional.of(System.getProperty("java.version", "")), OptionalLong.empty(), Optional.empty());
+    public static final Platform CURRENT = new Platform(
+            Optional.of(System.getProperty("java.version", "")),
+            OptionalLong.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     private static final int MAX_TEXT = 64;
 
@@ -31,6 +37,7 @@ public record Platform(Optional<String> java, OptionalLong packageHost, Optional
         out.bool(packageHost.isPresent());
         packageHost.ifPresent(out::i64);
         write(out, quorum.map(QuorumSetting::name));
+        write(out, zone);
     }
 
     /** Reads as many components as the message contains. */
@@ -41,7 +48,8 @@ public record Platform(Optional<String> java, OptionalLong packageHost, Optional
                 readText(in)
                         .flatMap(name -> Stream.of(QuorumSetting.values())
                                 .filter(each -> each.name().equals(name))
-                                .findFirst()));
+                                .findFirst()),
+                readText(in));
     }
 
     private static void write(WireWriter out, Optional<String> text) {

@@ -44,6 +44,10 @@ public final class Keys {
                     ValueTypes.choiceOf(List.of(Votes.AUTO, Votes.NEVER)),
                     "Whether this node may be selected as a voter.")
             .defaultsTo("auto");
+    public static final KeySpec<String> ZONE = KeySpec.of(
+            "awa.node.zone",
+            ValueTypes.name(),
+            "Availability zone, room or rack of this node; voters are spread over the zones.");
     public static final KeySpec<Boolean> WITNESS = KeySpec.of(
                     "awa.node.witness",
                     ValueTypes.flag(),
@@ -240,6 +244,7 @@ public final class Keys {
                 VOTES,
                 WITNESS,
                 REPLACE,
+                ZONE,
                 BIND,
                 JOIN,
                 FIRST,

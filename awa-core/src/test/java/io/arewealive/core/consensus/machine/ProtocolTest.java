@@ -169,7 +169,11 @@ class ProtocolTest {
                 1_000,
                 37,
                 new TieBreakerPlace(4711),
-                new Platform(Optional.of("17.0.9"), OptionalLong.of(7), Optional.of(QuorumSetting.MIXED)));
+                new Platform(
+                        Optional.of("17.0.9"),
+                        OptionalLong.of(7),
+                        Optional.of(QuorumSetting.MIXED),
+                        Optional.of("east")));
         var plain = new Message.PingReply(7, facts, Optional.of(new IncarnationHistory(List.of(1L, 2L))));
         var newer = new WireWriter().raw(MessageCodec.encode(plain).array()).text("something new");
 

@@ -10,24 +10,42 @@ import io.arewealive.standalone.text.JsonText;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Role;
+import io.arewealive.status.Section;
 import io.arewealive.text.TextTable;
 import jakarta.json.Json;
+import jakarta.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Predicts the effects of losing a node, without changing anything. */
+/** Predicts the effects of losing a node or a zone, without changing anything. */
 @Command(
         name = "rehearse",
-        description = "Show what would move if a node were lost now, and whether writes would still be possible."
-                + " Nothing is changed.",
+        description =
+                "Show what would move if a node or a zone were lost now, and whether writes would still be possible."
+                        + " Nothing is changed.",
         footer = {"", "Exit codes: 0 everything would continue, 1 something would stop."})
 public final class RehearseCommand extends StatusQueryCommand {
 
-    @Parameters(paramLabel = "NODE", description = "Name or id of the node.")
+    @Parameters(paramLabel = "NODE", description = "Name or id of the node, or name of the zone.")
     private String name = "";
+
+    @Option(names = "--zone", description = "Select the zone, even if a node has the same name.")
+    private boolean isZone;
+
+    /** What is lost, and whether writes would continue if everything in {@code dependsOn} survived. */
+    private record Loss(String kind, String name, List<String> nodes, boolean canWrite, List<String> dependsOn) {}
+
+    /**
+     * A leadership of a lost node.
+     *
+     * @param successors one of these would take over
+     */
+    private record Move(String name, String from, List<String> successors) {}
 
     public RehearseCommand(Shell shell) {
         super(shell);
@@ -35,37 +53,106 @@ public final class RehearseCommand extends StatusQueryCommand {
 
     @Override
     protected int show(ClusterStatus status, Optional<Server> server) {
-        NodeStatus node = status.nodes().stream()
+        Loss loss = lossOfNode(status)
+                .filter(any -> !isZone)
+                .or(() -> lossOfZone(status))
+                .orElseThrow(() -> notFound(status));
+        List<Move> moves = status.leaderships().stream()
+                .filter(each -> each.leader().filter(loss.nodes()::contains).isPresent())
+                .map(each -> new Move(each.name(), each.leader().orElseThrow(), successors(each, loss, status)))
+                .toList();
+        if (printing().json()) {
+            printJson(loss, moves);
+        } else {
+            printText(loss, moves);
+        }
+        return loss.canWrite()
+                        && moves.stream().noneMatch(move -> move.successors().isEmpty())
+                ? Exit.DONE
+                : Exit.FAILED;
+    }
+
+    private Optional<Loss> lossOfNode(ClusterStatus status) {
+        return status.nodes().stream()
                 .filter(each -> each.name().equals(name) || each.id().toString().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailed(
-                        Exit.FAILED, "no node has the name or id \"" + name + "\"; list all with: awa node list"));
-        List<LeadershipStatus> moving = status.leaderships().stream()
-                .filter(each -> each.leader().filter(node.name()::equals).isPresent())
-                .toList();
-        boolean canWrite = status.quorum() && (hasTieBreaker(status) || isMajorityWithout(node.name(), status));
-        if (printing().json()) {
-            var moves = Json.createArrayBuilder();
-            moving.forEach(each -> {
-                var move = Json.createObjectBuilder().add("name", each.name());
-                each.next().ifPresentOrElse(next -> move.add("next", next), () -> move.addNull("next"));
-                moves.add(move);
-            });
-            shell().print(JsonText.pretty(Json.createObjectBuilder()
-                    .add("node", node.name())
-                    .add("edits", canWrite)
-                    .add("moves", moves)
-                    .build()));
-        } else {
-            shell().print("writes " + (canWrite ? "continue" : "stop: the remaining voters are not a majority"));
-            if (!moving.isEmpty()) {
-                var table = new TextTable("Name", "From", "To");
-                moving.forEach(
-                        each -> table.row(each.name(), node.name(), each.next().orElse("none")));
-                shell().print(table.lines(usesColors()));
-            }
+                .map(NodeStatus::name)
+                .map(node -> new Loss(
+                        "node",
+                        node,
+                        List.of(node),
+                        status.quorum() && (hasTieBreaker(status) || isMajorityWithout(node, status)),
+                        List.of()));
+    }
+
+    private Optional<Loss> lossOfZone(ClusterStatus status) {
+        return status.sections().of(Section.ZONES).stream()
+                .filter(zone -> zone.name().equals(name))
+                .findFirst()
+                .map(zone ->
+                        new Loss("zone", name, zone.nodes(), status.quorum() && !zone.essential(), zone.dependsOn()));
+    }
+
+    private CommandFailed notFound(ClusterStatus status) {
+        boolean meansNode = !isZone && status.sections().of(Section.ZONES).isEmpty();
+        return new CommandFailed(
+                Exit.FAILED,
+                meansNode
+                        ? "no node has the name or id \"" + name + "\"; list all with: awa node list"
+                        : "no " + (isZone ? "" : "node or ") + "zone has the name \"" + name
+                                + "\"; awa status shows the nodes, and the zones that they name in awa.node.zone");
+    }
+
+    /** The status predicts one successor. If that is lost, too, any remaining candidate may follow. */
+    private static List<String> successors(LeadershipStatus leadership, Loss loss, ClusterStatus status) {
+        Optional<String> next = leadership.next();
+        if (next.filter(loss.nodes()::contains).isEmpty()) {
+            return next.stream().toList();
         }
-        return canWrite && moving.stream().allMatch(each -> each.next().isPresent()) ? Exit.DONE : Exit.FAILED;
+        // A package that moves with another one has no candidates of its own. That other package is listed, too.
+        boolean followsGroup = !leadership.candidates().contains(next.orElseThrow());
+        return status.nodes().stream()
+                .filter(node -> node.state() == NodeState.ONLINE && node.role() != Role.WITNESS)
+                .map(NodeStatus::name)
+                .filter(node -> !loss.nodes().contains(node)
+                        && (followsGroup || leadership.candidates().contains(node)))
+                .toList();
+    }
+
+    private void printJson(Loss loss, List<Move> moves) {
+        var rows = Json.createArrayBuilder();
+        for (Move move : moves) {
+            rows.add(Json.createObjectBuilder()
+                    .add("name", move.name())
+                    .add(
+                            "next",
+                            move.successors().size() == 1
+                                    ? Json.createValue(move.successors().get(0))
+                                    : JsonValue.NULL)
+                    .add("successors", Json.createArrayBuilder(move.successors())));
+        }
+        shell().print(JsonText.pretty(Json.createObjectBuilder()
+                .add(loss.kind(), loss.name())
+                .add("edits", loss.canWrite())
+                .add("dependsOn", Json.createArrayBuilder(loss.dependsOn()))
+                .add("moves", rows)
+                .build()));
+    }
+
+    private void printText(Loss loss, List<Move> moves) {
+        String condition = loss.dependsOn().isEmpty()
+                ? ""
+                : ", unless the zone also contains " + String.join(" or ", loss.dependsOn());
+        shell().print("writes "
+                + (loss.canWrite() ? "continue" + condition : "stop: the remaining voters are not a majority"));
+        if (!moves.isEmpty()) {
+            var table = new TextTable("Name", "From", "To");
+            moves.forEach(move -> table.row(
+                    move.name(),
+                    move.from(),
+                    move.successors().isEmpty() ? "none" : String.join(" or ", move.successors())));
+            shell().print(table.lines(usesColors()));
+        }
     }
 
     /** Returns whether two voters have a working tie-breaker, so that either can be lost. Otherwise the status contains a problem. */

@@ -338,4 +338,11 @@ public final class MachineContext {
         boolean isNewHere = id.equals(self()) && state.table().find(id).isEmpty();
         return isNewHere ? setup.self().name() : state.nameOf(id);
     }
+
+    /** Returns the zone of a node; empty if it names none, or has not been heard. */
+    public Optional<String> zoneOf(NodeId id) {
+        return id.equals(self())
+                ? setup().zone()
+                : peers().factsOf(id).flatMap(facts -> facts.platform().zone());
+    }
 }

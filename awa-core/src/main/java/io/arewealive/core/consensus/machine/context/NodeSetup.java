@@ -17,6 +17,7 @@ import java.util.function.Function;
  * The fixed parameters of a node's machine.
  *
  * @param self the node table entry that this node announces
+ * @param zone the nodes with which this one may fail together
  * @param cluster the name of the cluster
  * @param software the version of AWA
  * @param home the data directory, as written in commands; empty if the node stores no data
@@ -34,6 +35,7 @@ import java.util.function.Function;
  */
 public record NodeSetup(
         Node self,
+        Optional<String> zone,
         String cluster,
         String software,
         String home,
@@ -64,7 +66,8 @@ public record NodeSetup(
         return new Platform(
                 Platform.CURRENT.java(),
                 runsPackages ? OptionalLong.of(incarnation()) : OptionalLong.empty(),
-                joinOptions.discovery().map(DiscoverySetup::quorum));
+                joinOptions.discovery().map(DiscoverySetup::quorum),
+                zone);
     }
 
     /** Returns the command that recovers this node without the other voters. */
@@ -130,6 +133,7 @@ public record NodeSetup(
                 self.pinned());
         return new NodeSetup(
                 renamed,
+                zone,
                 cluster,
                 software,
                 home,

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 
 /**
  * Selects the voters, on the leader. If majorities decide: an odd number of nodes up to the maximum, as many as have caught up; or two nodes with a tie-breaker outside
@@ -39,6 +40,7 @@ import java.util.TreeSet;
  *       operator.
  *   <li>A witness votes only while there are too few other nodes. It lets a cluster of two nodes survive the loss of either, and is replaced by a
  *       third node that has caught up.
+ *   <li>Voters are spread over the zones as evenly as the operator's choices allow. For that, a witness keeps its vote beside a third node.
  * </ul>
  *
  * Called from the node's loop only.
@@ -101,12 +103,14 @@ final class VoterSelection {
         }
         candidates.removeIf(id -> !QuorumChoice.wantsDatabase(context, id).orElse(false)
                 || context.discovery().isUnregistered(id));
+        List<NodeId> usable = withWorkingVoters(candidates, leaving);
         while (wanted.size() < max && !candidates.isEmpty()) {
             wanted.add(candidates.remove(0));
         }
         replaceWitnesses(wanted, candidates);
         preferAdded(wanted, candidates);
         shrinkTo(wanted, setting == QuorumSetting.INSTANCES ? odd(Math.min(max, wanted.size())) : max);
+        spread(wanted, usable);
         boolean hasUntried = current.isOpen()
                 && wanted.stream().anyMatch(id -> context.raft().position(id).orElse(0) == 0);
         boolean stops = leaving.contains(context.self());
@@ -127,6 +131,7 @@ final class VoterSelection {
             // can be elected.
             return raft.isAlone() ? Optional.of(Set.of(context.self())) : Optional.empty();
         }
+        List<NodeId> usable = withWorkingVoters(candidates, leaving);
         Set<NodeId> wanted = new TreeSet<>(now);
         boolean mustShrink =
                 wanted.removeIf(id -> !mayVote(id) || (leaving.contains(id) && !Roles.keepsVote(context, id)));
@@ -156,6 +161,7 @@ final class VoterSelection {
             wanted = available;
         } else {
             shrinkTo(wanted, Math.max(1, odd(Math.min(wanted.size(), max))));
+            spread(wanted, usable);
         }
         return wanted.isEmpty() || wanted.equals(now) ? Optional.empty() : Optional.of(wanted);
     }
@@ -189,6 +195,38 @@ final class VoterSelection {
             wanted.remove(others.get(i));
             wanted.add(added.get(i));
             candidates.remove(added.get(i));
+        }
+    }
+
+    /** Returns the nodes that could vote from now on, the current voters first. */
+    private List<NodeId> withWorkingVoters(List<NodeId> candidates, Set<NodeId> leaving) {
+        List<NodeId> usable = new ArrayList<>(context.raft().membership().voters());
+        usable.removeIf(id -> !mayVote(id) || leaving.contains(id) || awaySince.containsKey(id));
+        usable.addAll(candidates);
+        return usable;
+    }
+
+    /** Moves votes from the zones with most of them to those with at least two fewer. Nodes without a zone count as one zone, which gains none. */
+    private void spread(Set<NodeId> wanted, List<NodeId> usable) {
+        ToLongFunction<NodeId> votesInZone = id -> wanted.stream()
+                .map(context::zoneOf)
+                .filter(context.zoneOf(id)::equals)
+                .count();
+        for (int moves = 0; moves < wanted.size(); moves++) {
+            Optional<NodeId> to = usable.stream()
+                    .filter(id -> !wanted.contains(id) && context.zoneOf(id).isPresent())
+                    .min(Comparator.comparingLong(votesInZone).thenComparing(this::isWitness));
+            Optional<NodeId> from = to.flatMap(target -> leastValuableFirst(wanted).stream()
+                    .filter(id -> !isAdded(id) && votesInZone.applyAsLong(id) >= votesInZone.applyAsLong(target) + 2)
+                    .min(Comparator.comparingLong(votesInZone)
+                            .reversed()
+                            .thenComparing(context.self()::equals)
+                            .thenComparing(context.raft().membership()::isVoter)));
+            if (from.isEmpty()) {
+                return;
+            }
+            wanted.remove(from.get());
+            wanted.add(to.orElseThrow());
         }
     }
 

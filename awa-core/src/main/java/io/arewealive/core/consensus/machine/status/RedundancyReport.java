@@ -70,7 +70,8 @@ final class RedundancyReport {
     }
 
     private Optional<Problem> withDatabase(Membership membership) {
-        List<NodeId> working = membership.allVoters().filter(this::works).toList();
+        List<NodeId> working =
+                membership.allVoters().filter(id -> works(context, id)).toList();
         if (membership.isJoint()) {
             return duringChange(working);
         }
@@ -83,14 +84,15 @@ final class RedundancyReport {
 
     /** Returns the voters without which the others cannot decide. */
     private Stream<NodeId> neededOf(Set<NodeId> voters) {
-        List<NodeId> working =
-                voters.stream().filter(id -> voters.size() == 1 || works(id)).toList();
+        List<NodeId> working = voters.stream()
+                .filter(id -> voters.size() == 1 || works(context, id))
+                .toList();
         int quorum = voters.size() == 2 ? 1 : voters.size() / 2 + 1;
         return working.size() > quorum ? Stream.empty() : working.stream();
     }
 
     /** The log counts, too, because the state of a distant node may be outdated here. */
-    private boolean works(NodeId id) {
+    static boolean works(MachineContext context, NodeId id) {
         return context.isOnline(id)
                 && context.peers().canWrite(id)
                 && (!context.topology().isLargeCluster() || context.isOnlineInLog(id));

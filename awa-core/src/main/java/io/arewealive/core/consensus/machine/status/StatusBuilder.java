@@ -18,6 +18,9 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Section;
+import io.arewealive.status.Sections;
+import io.arewealive.status.ZoneStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +88,7 @@ public final class StatusBuilder {
      */
     ClusterStatus status(List<NodeStatus> nodes, List<NodeStatus> examined) {
         var table = context.state().table().view();
+        List<ZoneStatus> zones = new ZoneReport(context).zones();
         return new ClusterStatus(
                 context.setup().cluster(),
                 Instant.ofEpochMilli(context.wallMillis()),
@@ -107,7 +111,8 @@ public final class StatusBuilder {
                         .toList(),
                 context.setup().security(),
                 nodes,
-                problems.find(examined));
+                problems.find(examined, zones),
+                Sections.EMPTY.with(Section.ZONES, zones));
     }
 
     private NodeStatus ownStatus(Node node, long highest) {

@@ -28,6 +28,7 @@ import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import io.arewealive.status.ZoneStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,10 +95,10 @@ public final class StatusProblems {
         return refusedPeers.add(from, why, context.nanos());
     }
 
-    List<Problem> find(List<NodeStatus> nodes) {
+    List<Problem> find(List<NodeStatus> nodes, List<ZoneStatus> zones) {
         List<Problem> found = new ArrayList<>();
         addLocalProblems(found);
-        addClusterProblems(found);
+        addClusterProblems(found, zones);
         epochs.addProblems(found);
         twoNodeQuorum.problem().ifPresent(found::add);
         OverloadBackoff.problem(context).ifPresent(found::add);
@@ -192,7 +193,7 @@ public final class StatusProblems {
         }
     }
 
-    private void addClusterProblems(List<Problem> found) {
+    private void addClusterProblems(List<Problem> found, List<ZoneStatus> zones) {
         boolean early = !context.member().isCaughtUp() && context.clock().uptimeNanos() < STARTUP_GRACE_NANOS;
         joinStatus.problem().ifPresent(found::add);
         if (!context.member().inCluster()) {
@@ -229,6 +230,7 @@ public final class StatusProblems {
                     "wait; if this persists, check the connection to the leader"));
         } else if (!early) {
             redundancyReport.hint().ifPresent(found::add);
+            found.addAll(new ZoneReport(context).hints(zones));
             redundancyReport.databaseProblem().ifPresent(found::add);
         }
     }
