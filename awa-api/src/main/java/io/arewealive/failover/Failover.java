@@ -196,4 +196,12 @@ public interface Failover {
     static boolean isName(String name) {
         return FailoverNames.VALID.matcher(name).matches();
     }
+
+    /**
+     * Returns how many leaderships, runs and locks of {@link #tryRun} this node has lost since its start, because it could not renew their leases in time.
+     * The status names the cause of a recent loss.
+     */
+    default long lostLeases() {
+        return 0;
+    }
 }

@@ -182,7 +182,9 @@ public enum ProblemCode {
     /** The files of a package name different resources on its nodes. */
     PACKAGE_FILES_DIFFER,
     /** The loss of one zone would stop all writes. */
-    ZONE_ESSENTIAL;
+    ZONE_ESSENTIAL,
+    /** The reporting node has recently failed to renew a lease in time, although it was running. */
+    LEASE_LOST;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -3,6 +3,8 @@ package io.arewealive.core.failover;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.failover.context.CpuThrottling;
+import io.arewealive.core.failover.context.LeaseLosses;
 import io.arewealive.core.failover.jobs.JobController;
 import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.leadership.LeadershipController;
@@ -33,6 +35,7 @@ import io.arewealive.failover.ScheduledTask;
 import io.arewealive.internal.CurrentFailover;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.part.Registration;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -63,6 +66,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     private final LeadershipController leaderships;
     private final JobController jobs;
     private final NodeLocks locks;
+    private final LeaseLosses losses;
     private final Queue<Runnable> pendingFacts = new ConcurrentLinkedQueue<>();
     private final CountDownLatch done = new CountDownLatch(1);
     private final Thread thread;
@@ -89,14 +93,18 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         LeaseTiming initial = timing.apply(context.snapshot().get());
         this.elections = new LeadershipRules(context.incarnation(), exitProofDigest, initial);
         this.schedules = new ScheduleRules(context.incarnation(), exitProofDigest, initial);
-        this.leaderships = new LeadershipController(threads, context, elections, this);
+        this.losses = new LeaseLosses(threads.node(), context, new CpuThrottling(Path.of("/")));
+        this.leaderships = new LeadershipController(
+                threads, context, elections, losses.listener(LeaseLosses.Work.LEADERSHIP), this);
         this.jobs = new JobController(
                 threads,
                 schedules,
                 this::submit,
                 (command, then) -> context.store().submit(command, JobDecision.WRITE_TIMEOUT, then),
-                context::clusterTime);
-        this.locks = new NodeLocks(context, new CallerWaits(), startup, () -> submit(() -> {}));
+                context::clusterTime,
+                losses.listener(LeaseLosses.Work.RUN));
+        this.locks = new NodeLocks(
+                context, new CallerWaits(), startup, losses.listener(LeaseLosses.Work.LOCK), () -> submit(() -> {}));
         this.thread = threads.restarting("awa-leadership-" + threads.node(), this::run);
         context.records().addListener(() -> LockSupport.unpark(thread));
     }
@@ -107,6 +115,15 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
 
     public JobController jobs() {
         return jobs;
+    }
+
+    public LeaseLosses losses() {
+        return losses;
+    }
+
+    @Override
+    public long lostLeases() {
+        return losses.count();
     }
 
     /** Returns whether this node has a job or is a candidate. */
@@ -253,23 +270,26 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
 
     private void run() {
         boolean isLast = false;
+        long dueNanos = now();
         while (!isLast && !isDone()) {
             isLast = thread.isInterrupted(); // only an evaluation stops the tasks that were closed before
             for (Runnable fact = pendingFacts.poll(); fact != null; fact = pendingFacts.poll()) {
                 threads.reportingFailures(thread.getName(), fact).run();
             }
+            long startNanos = now();
+            losses.wokeUp(startNanos - dueNanos);
             RecordSnapshot records = context.records().snapshot();
-            leaderships.evaluate(records, timing.apply(context.snapshot().get()));
-            jobs.evaluate(
-                    records,
-                    context.snapshot().get(),
-                    timing.apply(context.snapshot().get()));
+            LeaseTiming current = timing.apply(context.snapshot().get());
+            leaderships.evaluate(records, current);
+            jobs.evaluate(records, context.snapshot().get(), current);
             context.guard()
                     .filter(guard -> !elections.isDone() || !schedules.isDone())
                     .ifPresent(this::updateRecipients);
             waitsForTurn = elections.isWaitingForTurn() || schedules.isWaitingForOthers();
             long deadline = Math.min(locks.tick(), Math.min(elections.deadlineNanos(), schedules.deadlineNanos()));
-            long nanos = Math.min(deadline - now(), records.isComplete() ? MAX_WAIT_NANOS : RETRY_NANOS);
+            long latest = now() + (records.isComplete() ? MAX_WAIT_NANOS : RETRY_NANOS);
+            dueNanos = Math.max(startNanos, Math.min(latest, Math.min(deadline, losses.tick())));
+            long nanos = dueNanos - now();
             if (nanos > 0 && pendingFacts.isEmpty() && !isDone()) {
                 LockSupport.parkNanos(this, nanos);
             }

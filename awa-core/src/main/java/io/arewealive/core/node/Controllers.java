@@ -34,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -155,11 +156,13 @@ final class Controllers {
         return PackageSettings.of(config).isEnabled();
     }
 
-    /** Returns the problems of packages and hooks that only this node knows. */
+    /** Returns the problems of packages, hooks and leases that only this node knows. */
     List<Problem> problems() {
-        return Stream.concat(
+        return Stream.of(
                         packages.stream().flatMap(each -> each.problems().stream()),
-                        failover.leaderships().localProblems().stream())
+                        failover.leaderships().localProblems().stream(),
+                        failover.losses().problem().stream())
+                .flatMap(Function.identity())
                 .toList();
     }
 

@@ -37,6 +37,11 @@ final class FailoverBean {
                         "driverNames",
                         "Names of the drivers on this node; the MBean Cluster has their status.",
                         shown -> shown.stream().map(DriverStatus::name).toList()))
+                .attribute(Field.number(
+                        "lostLeases",
+                        "leases",
+                        "Leases that this node could not renew in time, since its start.",
+                        shown -> failover.lostLeases()))
                 .operation(new Operation(
                         "attend",
                         "Returns to a driver in another process whether this node is the leader, and for how long that"

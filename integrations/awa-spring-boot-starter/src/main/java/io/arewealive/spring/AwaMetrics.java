@@ -6,6 +6,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -35,6 +36,13 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
                         "awa.idle",
                         "1 if this instance cannot run jobs and leader tasks, otherwise 0",
                         status -> status.idleReason().isPresent() ? 1 : 0)
+                .register(registry);
+        FunctionCounter.builder(
+                        "awa.leases.lost",
+                        recent,
+                        each -> each.node().failover().lostLeases())
+                .tag("cluster", recent.get().cluster())
+                .description("Leases that this instance could not renew in time")
                 .register(registry);
         for (JobState state : JobState.values()) {
             gauge(

@@ -19,6 +19,10 @@ final class RecentStatus implements Supplier<ClusterStatus> {
         this.awa = awa;
     }
 
+    Awa node() {
+        return awa.get();
+    }
+
     @Override
     public ClusterStatus get() {
         Awa node = awa.get(); // may wait for the creation of beans

@@ -6,6 +6,7 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.context.LeaseLosses;
 import io.arewealive.core.failover.rules.LeaseTiming;
 import io.arewealive.core.failover.schedule.JobDecision;
 import io.arewealive.core.failover.schedule.JobEntry;
@@ -38,6 +39,7 @@ public final class JobController {
     private final Executor rulesThread;
     private final BiConsumer<Command, Consumer<Outcome>> store;
     private final Supplier<Instant> clusterTime;
+    private final LeaseLosses.Listener losses;
     private final JobThreads runs;
     private volatile Map<String, String> conflicts = Map.of();
     private volatile boolean isClosing;
@@ -55,7 +57,9 @@ public final class JobController {
             ScheduleRules rules,
             Executor rulesThread,
             BiConsumer<Command, Consumer<Outcome>> store,
-            Supplier<Instant> clusterTime) {
+            Supplier<Instant> clusterTime,
+            LeaseLosses.Listener losses) {
+        this.losses = losses;
         this.threads = threads;
         this.rules = rules;
         this.rulesThread = rulesThread;
@@ -163,6 +167,8 @@ public final class JobController {
             warnOnceOfManyRuns();
         } else if (decision instanceof JobDecision.Interrupt interrupt) {
             runs.interrupt(interrupt.name());
+            rules.expiredSince(interrupt.name(), threads.nowNanos())
+                    .ifPresent(nanos -> losses.expired(interrupt.name(), nanos));
             LOG.warn(
                     "node={} the run of {}: {}",
                     threads.node(),

@@ -5,6 +5,7 @@ import io.arewealive.core.base.thread.CallbackPool;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.failover.context.LeaseLosses;
 import io.arewealive.core.failover.rules.ClusterSnapshot;
 import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.rules.Decision;
@@ -17,6 +18,7 @@ import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipListener;
 import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.part.Registration;
@@ -53,6 +55,7 @@ public final class LeadershipController {
 
     private final Drivers drivers;
     private final RuleThread thread;
+    private final LeaseLosses.Listener losses;
     private volatile List<Participation> closed = List.of();
     private volatile SortedMap<String, LeadershipState> leadershipStates = Collections.emptySortedMap();
 
@@ -71,7 +74,13 @@ public final class LeadershipController {
         void submit(Runnable fact);
     }
 
-    public LeadershipController(Threads threads, ControllerContext context, LeadershipRules rules, RuleThread thread) {
+    public LeadershipController(
+            Threads threads,
+            ControllerContext context,
+            LeadershipRules rules,
+            LeaseLosses.Listener losses,
+            RuleThread thread) {
+        this.losses = losses;
         this.threads = threads;
         this.context = context;
         this.leaderships = rules;
@@ -356,6 +365,10 @@ public final class LeadershipController {
                 part.lost(stop.token());
                 if (!stop.isResignation()) {
                     LOG.info("node={} no longer leads {}: {}", threads.node(), stop.name(), stop.why());
+                    // Every server is a candidate for master, whether or not anything follows it.
+                    if (part.hasWork() || !stop.name().equals(LeadershipStatus.MASTER)) {
+                        leaderships.expiredSince(stop.name()).ifPresent(nanos -> losses.expired(stop.name(), nanos));
+                    }
                 }
             }
         } else if (decision instanceof Decision.Write write) {

@@ -131,6 +131,10 @@ public final class Participation implements Leadership {
         }
     }
 
+    synchronized boolean hasWork() {
+        return hasWork;
+    }
+
     private boolean isWorkWaiting() {
         return listeners.entrySet().stream().anyMatch(each -> isWork(each.getKey()) && each.getValue() != currentToken);
     }

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.lock;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.failover.context.LeaseLosses;
 import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.kv.KvWrite;
@@ -55,7 +56,10 @@ public final class LockedTask {
     }
 
     /** Renews the lock or interrupts the task if that is due. Returns when to call this again. */
-    synchronized long tick(long nowNanos) {
+    synchronized long tick(long nowNanos, LeaseLosses.Listener losses) {
+        if (!isLost && !hasEnded) {
+            lease.expiredSince(nowNanos).ifPresent(nanos -> losses.expired(name, nanos));
+        }
         if (!lease.isHeld(nowNanos)
                 || context.snapshot().get().keys().freshness().isLeaseLost(requestedNanos)) {
             interrupt();

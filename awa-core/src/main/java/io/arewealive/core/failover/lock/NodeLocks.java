@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.lock;
 
 import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.failover.context.LeaseLosses;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.part.Registration;
 import java.time.Duration;
@@ -15,6 +16,7 @@ public final class NodeLocks {
     private final ControllerContext context;
     private final CallerWaits waits;
     private final StartupWait startup;
+    private final LeaseLosses.Listener losses;
     private final Runnable wake;
     private final LockReleases releases;
     private final Set<LockedTask> tasks = ConcurrentHashMap.newKeySet();
@@ -23,7 +25,13 @@ public final class NodeLocks {
     private volatile boolean isClosing;
 
     /** @param wake requests calls of {@link #tick} and {@link #isDone} */
-    public NodeLocks(ControllerContext node, CallerWaits waits, StartupWait startup, Runnable wake) {
+    public NodeLocks(
+            ControllerContext node,
+            CallerWaits waits,
+            StartupWait startup,
+            LeaseLosses.Listener losses,
+            Runnable wake) {
+        this.losses = losses;
         this.waits = waits;
         this.startup = startup;
         this.wake = wake;
@@ -63,7 +71,7 @@ public final class NodeLocks {
     public long tick() {
         long deadline = releases.tick(context.nanos().getAsLong());
         for (LockedTask task : tasks) {
-            deadline = Math.min(deadline, task.tick(context.nanos().getAsLong()));
+            deadline = Math.min(deadline, task.tick(context.nanos().getAsLong(), losses));
         }
         return deadline;
     }

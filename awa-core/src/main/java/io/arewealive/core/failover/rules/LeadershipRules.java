@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -554,6 +555,11 @@ public final class LeadershipRules {
 
     private void write(Decision.Write write) {
         writes.add(write, nowNanos);
+    }
+
+    /** Returns when a leadership that is being stopped was last renewed, if its lease has expired. */
+    public OptionalLong expiredSince(String name) {
+        return Objects.requireNonNull(leaderships.get(name)).lease().expiredSince(nowNanos);
     }
 
     /** Returns whether this node neither holds nor competes for any leadership. */

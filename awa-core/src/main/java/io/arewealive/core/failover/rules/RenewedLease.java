@@ -3,6 +3,7 @@ package io.arewealive.core.failover.rules;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * The holder's side of a lease: when to renew it, what an answer means, and until when the holder may act. Leaderships, runs, locks and places in a
@@ -128,6 +129,11 @@ public final class RenewedLease {
     /** Returns when the latest confirmed request was sent. */
     public long confirmedNanos() {
         return confirmedNanos;
+    }
+
+    /** Returns the same if the tenure has run out; empty while it lasts, even if the store has ended the lease. */
+    public OptionalLong expiredSince(long nowNanos) {
+        return nowNanos - untilNanos >= 0 ? OptionalLong.of(confirmedNanos) : OptionalLong.empty();
     }
 
     long untilNanos() {

@@ -232,6 +232,11 @@ public final class ScheduleRules {
         return jobs.isEmpty();
     }
 
+    /** Returns when a run that is being interrupted was last renewed, if its lease has expired. */
+    public OptionalLong expiredSince(String name, long nowNanos) {
+        return localRun(name).map(run -> run.lease.expiredSince(nowNanos)).orElseGet(OptionalLong::empty);
+    }
+
     private Optional<LocalRun> localRun(String name) {
         return Optional.ofNullable(jobs.get(name)).flatMap(job -> job.localRun);
     }

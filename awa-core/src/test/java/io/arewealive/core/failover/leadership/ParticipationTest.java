@@ -47,6 +47,7 @@ class ParticipationTest {
             threads,
             new ControllerContext(1, null, null, null, Optional.empty(), nanos::get, () -> Instant.EPOCH),
             null,
+            (name, confirmedNanos) -> {},
             new LeadershipController.RuleThread() {
                 @Override
                 public void begin() {}

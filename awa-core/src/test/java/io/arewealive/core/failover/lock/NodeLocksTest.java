@@ -82,6 +82,7 @@ class NodeLocksTest {
     private final Freshness freshness = new Freshness();
     private final List<Duration> timeouts = new ArrayList<>();
     private final Map<Long, Runnable> script = new HashMap<>();
+    private final List<String> expired = new ArrayList<>();
     private NodeState otherNode = NodeState.ONLINE;
     private boolean hasQuorum = true;
     private Runnable duringWrite = () -> {};
@@ -118,6 +119,7 @@ class NodeLocksTest {
                     () -> Instant.EPOCH),
             waits,
             StartupWait.none(),
+            (name, confirmedNanos) -> expired.add(name),
             () -> tickNanos = nanos);
 
     @Test
@@ -310,6 +312,7 @@ class NodeLocksTest {
         assertEquals(millis, millis());
         assertFalse(Thread.interrupted());
         settleAfter(0);
+        assertEquals(event.equals("unknown") ? List.of("report") : List.of(), expired);
         assertEquals(List.of(), store.leases(1));
     }
 

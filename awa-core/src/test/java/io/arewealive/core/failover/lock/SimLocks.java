@@ -41,7 +41,7 @@ public final class SimLocks {
     }
 
     public SimLocks(ControllerContext context, Runnable wake) {
-        locks = new NodeLocks(context, new VirtualWaits(), StartupWait.none(), wake);
+        locks = new NodeLocks(context, new VirtualWaits(), StartupWait.none(), (name, confirmedNanos) -> {}, wake);
     }
 
     /** Returns the fencing token of the work that a record with a lease permits. */

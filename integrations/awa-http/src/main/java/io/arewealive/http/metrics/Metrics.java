@@ -31,6 +31,8 @@ public final class Metrics {
         var out = new Exposition(status.cluster(), status.viewer());
         addCluster(out, status);
         addLocal(out, state, log);
+        out.counter("awa_leases_lost_total", "Leases that the viewer could not renew in time.")
+                .sample(awa.failover().lostLeases());
         NodeMetrics.add(out, status, log);
         WorkMetrics.add(out, status);
         return out.toString();

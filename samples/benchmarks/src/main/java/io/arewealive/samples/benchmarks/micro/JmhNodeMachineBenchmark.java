@@ -128,7 +128,8 @@ public class JmhNodeMachineBenchmark {
         var liveness = new LivenessTiming(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ofMillis(150));
         var tuning = new Tuning(liveness, timing(), 3, SizeLimits.STANDARD, Map.of());
         return new NodeSetup(
-                me, Optional.empty(),
+                me,
+                Optional.empty(),
                 "jmh",
                 "0",
                 "",

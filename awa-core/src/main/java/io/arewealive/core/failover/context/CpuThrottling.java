@@ -1,0 +1,84 @@
+package io.arewealive.core.failover.context;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out whether Linux holds this process back because its control group has reached its CPU limit. Not thread-safe. */
+public final class CpuThrottling {
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long UNLIMITED_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** Half a second with the usual period. Even a process that is mostly idle reaches a low limit now and then. */
+    private static final int MIN_THROTTLED_PERIODS = 5;
+
+    private final Path root;
+    private Optional<Sample> older = Optional.empty();
+    private Optional<Sample> newer = Optional.empty();
+
+    /** The counters of the scheduler. Both are 0 without a limit, or if they cannot be read. */
+    private record Sample(long nanos, long periods, long throttled) {}
+
+    /** @param root the root of the file system */
+    public CpuThrottling(Path root) {
+        this.root = root;
+    }
+
+    /** Reads the counters if that is due. */
+    void sample(long nowNanos) {
+        if (newer.filter(last ->
+                        nowNanos - last.nanos() < (last.periods() == 0 ? UNLIMITED_INTERVAL_NANOS : INTERVAL_NANOS))
+                .isEmpty()) {
+            older = newer;
+            newer = Optional.of(read(nowNanos));
+        }
+    }
+
+    /** Returns the percentage of the recent periods in which the limit was reached; empty if that happened rarely, or is unknown. */
+    Optional<Long> percent(long nowNanos) {
+        Sample now = read(nowNanos);
+        return older.or(() -> newer)
+                .filter(then -> now.throttled() - then.throttled() >= MIN_THROTTLED_PERIODS)
+                .map(then -> 100 * (now.throttled() - then.throttled()) / Math.max(1, now.periods() - then.periods()))
+                .filter(percent -> percent >= 25);
+    }
+
+    private Sample read(long nowNanos) {
+        try {
+            for (Path group : groups()) {
+                Path file = group.resolve("cpu.stat");
+                if (Files.exists(file)) {
+                    List<String> lines = Files.readAllLines(file);
+                    return new Sample(nowNanos, counter(lines, "nr_periods "), counter(lines, "nr_throttled "));
+                }
+            }
+        } catch (IOException | IllegalArgumentException | SecurityException e) {
+            // Not Linux, or not permitted: a loss is then reported with another cause.
+        }
+        return new Sample(nowNanos, 0, 0);
+    }
+
+    /** Returns where the group may be with cgroup v1 or v2. A container may have it at the root of the mount, whatever its name is. */
+    private List<Path> groups() throws IOException {
+        List<Path> groups = new ArrayList<>();
+        for (String line : Files.readAllLines(root.resolve("proc/self/cgroup"))) {
+            String[] fields = line.split(":/?", 3);
+            if (fields.length == 3 && fields[1].matches("|(.*,)?cpu(,.*)?")) {
+                Path mount = root.resolve("sys/fs/cgroup").resolve(fields[1]);
+                groups.addAll(List.of(mount.resolve(fields[2]), mount));
+            }
+        }
+        return groups;
+    }
+
+    private static long counter(List<String> lines, String prefix) {
+        return lines.stream()
+                .filter(line -> line.startsWith(prefix))
+                .mapToLong(line -> Long.parseLong(line.substring(prefix.length())))
+                .sum();
+    }
+}

@@ -1,0 +1,211 @@
+package io.arewealive.core.failover.context;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Reports leases that have expired although their node was running: in the log, as a problem, and as a count. The losses until the cluster answers
+ * again form one incident, whose length tells which lease would have sufficed. Thread-safe.
+ */
+public final class LeaseLosses {
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+    private static final long SHOWN_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** An incident that lasts longer is logged before its length is known. */
+    private static final long LOG_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
+
+    /** What a lease protects, and how an application chooses its length. */
+    public enum Work {
+        LEADERSHIP("the leadership ", "awa.lease"),
+        RUN("a run of ", "the lease of the job"),
+        LOCK("the lock ", "the time of the lock");
+
+        private final String prefix;
+        private final String setting;
+
+        Work(String prefix, String setting) {
+            this.prefix = prefix;
+            this.setting = setting;
+        }
+    }
+
+    /** Receives the losses of one kind of work. */
+    @FunctionalInterface
+    public interface Listener {
+        /** @param confirmedNanos when the last confirmed renewal was sent */
+        void expired(String name, long confirmedNanos);
+    }
+
+    /** @param isLocal whether this process was too slow, which no other problem reports */
+    private record Cause(String text, String remedy, boolean isLocal) {}
+
+    private final String node;
+    private final ControllerContext context;
+    private final CpuThrottling throttling;
+    private Optional<Incident> latest = Optional.empty();
+    private long count;
+    private long pauseNanos;
+    private long pauseEndNanos;
+
+    public LeaseLosses(String node, ControllerContext context, CpuThrottling throttling) {
+        this.node = node;
+        this.context = context;
+        this.throttling = throttling;
+        this.pauseEndNanos = now();
+    }
+
+    public Listener listener(Work work) {
+        return (name, confirmedNanos) -> expired(work, name, confirmedNanos);
+    }
+
+    /** Notes how late the thread that renews the leases has woken up. A pause is remembered for twice its length. */
+    public synchronized void wokeUp(long lateNanos) {
+        if (lateNanos > pauseNanos || now() - pauseEndNanos > 2 * pauseNanos) {
+            pauseNanos = Math.max(0, lateNanos);
+            pauseEndNanos = now();
+        }
+    }
+
+    private synchronized void expired(Work work, String name, long confirmedNanos) {
+        count++;
+        Optional<Incident> open = latest.filter(Incident::isOpen);
+        if (open.isPresent()) {
+            open.get().further++;
+        } else {
+            Cause cause = findCause(now() - confirmedNanos);
+            boolean isWarning =
+                    cause.isLocal() || latest.filter(Incident::isShown).isPresent();
+            latest = Optional.of(
+                    new Incident(work, name, confirmedNanos, cause, isWarning ? Severity.WARNING : Severity.INFO));
+        }
+    }
+
+    private Cause findCause(long silentNanos) {
+        Optional<Long> percent = throttling.percent(now());
+        if (percent.isPresent()) {
+            return new Cause(
+                    "this process was throttled by its CPU limit in " + percent.get() + " % of the recent periods",
+                    "raise the CPU limit",
+                    true);
+        }
+        return pauseNanos >= silentNanos / 3
+                ? new Cause(
+                        "this process paused for " + seconds(pauseNanos),
+                        "check its garbage collection and the load of its host",
+                        true)
+                : new Cause(
+                        "no quorum confirmed the renewal",
+                        "check the other nodes, the network and any database in the quorum",
+                        false);
+    }
+
+    /** Returns when to call this again. */
+    public long tick() {
+        // The outcome arrives on the node's loop, which must not wait for this thread while it submits.
+        takeAttempt()
+                .ifPresent(incident -> context.store()
+                        .submit(new Command.Noop(), WRITE_TIMEOUT, outcome -> answered(incident, outcome)));
+        return deadlineNanos();
+    }
+
+    /** Returns the incident if it is time to find out whether it is over. */
+    private synchronized Optional<Incident> takeAttempt() {
+        throttling.sample(now());
+        Optional<Incident> open = latest.filter(Incident::isOpen);
+        open.filter(incident -> !incident.isLogged && now() - incident.lostNanos >= LOG_DELAY_NANOS)
+                .ifPresent(Incident::log);
+        Optional<Incident> due = open.filter(incident -> now() - incident.attemptNanos >= 0 && context.hasQuorum());
+        due.ifPresent(incident -> incident.attemptNanos = now() + WRITE_TIMEOUT.toNanos());
+        return due;
+    }
+
+    private synchronized long deadlineNanos() {
+        return latest.filter(Incident::isOpen).isPresent() ? now() + RETRY_NANOS : Long.MAX_VALUE;
+    }
+
+    private synchronized void answered(Incident incident, Outcome outcome) {
+        incident.attemptNanos = now() + RETRY_NANOS;
+        if (outcome.isDone() && incident.isOpen()) {
+            incident.endNanos = Optional.of(now());
+            incident.log();
+        }
+    }
+
+    public synchronized long count() {
+        return count;
+    }
+
+    /** Returns the latest incident while it is recent. A single one without a quorum is no warning, or each outage would raise a second alarm. */
+    public synchronized Optional<Problem> problem() {
+        return latest.filter(Incident::isShown).map(Incident::problem);
+    }
+
+    private long now() {
+        return context.nanos().getAsLong();
+    }
+
+    private static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+    }
+
+    private final class Incident {
+        private final Work work;
+        private final String name;
+        private final long confirmedNanos;
+        private final Cause cause;
+        private final Severity severity;
+        private final long lostNanos = now();
+        private long attemptNanos = lostNanos;
+        private Optional<Long> endNanos = Optional.empty();
+        private int further;
+        private boolean isLogged;
+
+        Incident(Work work, String name, long confirmedNanos, Cause cause, Severity severity) {
+            this.work = work;
+            this.name = name;
+            this.confirmedNanos = confirmedNanos;
+            this.cause = cause;
+            this.severity = severity;
+        }
+
+        boolean isOpen() {
+            return endNanos.isEmpty();
+        }
+
+        boolean isShown() {
+            return now() - endNanos.orElse(now()) < SHOWN_NANOS;
+        }
+
+        Problem problem() {
+            return new Problem(
+                    ProblemCode.LEASE_LOST,
+                    severity,
+                    "leases of " + node,
+                    "lost the lease of " + work.prefix + name + (further > 0 ? ", and " + further + " more" : "") + ": "
+                            + cause.text()
+                            + endNanos.map(end -> sufficientLease(end - confirmedNanos))
+                                    .orElse(""),
+                    cause.remedy() + ", or increase " + work.setting + ", which delays takeovers");
+        }
+
+        /** A gap may begin just before a renewal, when the holder can rely on only two thirds of its lease. */
+        private static String sufficientLease(long gapNanos) {
+            return "; the gap was " + seconds(gapNanos) + ", so a lease of " + (long) Math.ceil(gapNanos * 1.5e-9)
+                    + " s would have sufficed";
+        }
+
+        void log() {
+            isLogged = true;
+            LOG.warn("node={} {}; {}", node, problem().message(), problem().remedy());
+        }
+    }
+}
