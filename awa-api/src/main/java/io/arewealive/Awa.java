@@ -12,6 +12,7 @@ import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LockAttempt;
+import io.arewealive.failover.LockStatus;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
 import io.arewealive.heartbeat.Heartbeat;
@@ -20,6 +21,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
 import io.arewealive.status.LocalState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -83,6 +85,15 @@ public interface Awa extends Cluster, AutoCloseable {
     /** Runs a task under a cluster-wide lock if that is free, and renews the lock meanwhile; see {@link Failover#tryRun}. */
     default boolean tryRun(String name, Duration atMost, LeaderTask task) throws Exception {
         return failover().tryRun(name, atMost, task);
+    }
+
+    /**
+     * Returns the locks that are held in the cluster, sorted by name.
+     *
+     * @throws io.arewealive.kv.ReadException if no quorum confirms them within the timeout
+     */
+    default List<LockStatus> locks(Duration timeout) {
+        throw new UnsupportedOperationException("this node cannot list locks");
     }
 
     /** All operations for leader election, jobs, locks and hooks. */

@@ -1,5 +1,6 @@
 package com.example;
 
+import io.arewealive.spring.ClusterScheduled;
 import io.arewealive.spring.LeaderOnly;
 import io.arewealive.spring.WhileLeader;
 import jakarta.persistence.Entity;
@@ -52,6 +53,12 @@ public class Shop {
         @Scheduled(fixedDelay = 100)
         void tick() {
             write("tick");
+        }
+
+        @ClusterScheduled(name = "report", cron = "0 0 0 29 2 *", zone = "UTC")
+        @Transactional
+        void report() {
+            write("report");
         }
 
         @WhileLeader("inbox")

@@ -11,6 +11,6 @@ public enum RemedyStyle {
     SERVICE_COMMANDS,
     /** As methods of {@link io.arewealive.Awa} and {@link io.arewealive.AwaBuilder}. */
     JAVA_CALLS,
-    /** As properties of a Spring Boot application, and as methods of its {@link io.arewealive.Awa} bean. */
+    /** As properties of a Spring Boot application, as paths of its Actuator endpoint, and as methods of its {@link io.arewealive.Awa} bean. */
     SPRING_PROPERTIES
 }

@@ -5,6 +5,7 @@ import io.arewealive.StartException;
 import io.arewealive.ask.Questions;
 import io.arewealive.ask.Requests;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.lock.StoredLock;
 import io.arewealive.core.monitoring.command.CommandDispatcher;
 import io.arewealive.core.network.requests.NodeRequests;
 import io.arewealive.core.records.RejectedException;
@@ -14,12 +15,14 @@ import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.event.AwaListener;
 import io.arewealive.event.EventStream;
 import io.arewealive.failover.Failover;
+import io.arewealive.failover.LockStatus;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.heartbeat.Monitoring;
 import io.arewealive.internal.FormerQuestions;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.LocalState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -85,6 +88,11 @@ final class CoreAwa extends CoreCluster implements Awa {
     @Override
     public Failover failover() {
         return failover;
+    }
+
+    @Override
+    public List<LockStatus> locks(Duration timeout) {
+        return StoredLock.all(keyValue(), timeout);
     }
 
     @Override

@@ -9,11 +9,11 @@ public final class Remedies {
     private Remedies() {}
 
     public static Remedy status() {
-        return read("awa status", "status()");
+        return read("awa status", "status()").withEndpoint("");
     }
 
     public static Remedy listNodes() {
-        return read("awa node list", "nodes().list()");
+        return read("awa node list", "nodes().list()").withEndpoint("/nodes");
     }
 
     public static Remedy addNode(String name) {
@@ -85,19 +85,21 @@ public final class Remedies {
     }
 
     public static Remedy showLeadership(String name) {
-        return read("awa leadership show " + name, "status().leaderships()");
+        return read("awa leadership show " + name, "status().leaderships()").withEndpoint("/leaderships");
     }
 
     public static Remedy listJobs() {
-        return read("awa schedule list", "status().jobs()");
+        return read("awa schedule list", "status().jobs()").withEndpoint("/jobs");
     }
 
     public static Remedy runJob(String name) {
-        return write("awa schedule run " + name, "jobs().runNow(" + quoted(name) + ")");
+        return write("awa schedule run " + name, "jobs().runNow(" + quoted(name) + ")")
+                .withEndpoint("/jobs/" + name + "/run");
     }
 
     public static Remedy resumeJob(String name) {
-        return write("awa schedule resume " + name, "jobs().resume(" + quoted(name) + ")");
+        return write("awa schedule resume " + name, "jobs().resume(" + quoted(name) + ")")
+                .withEndpoint("/jobs/" + name + "/resume");
     }
 
     public static Remedy forgetJob(String name) {
@@ -105,11 +107,11 @@ public final class Remedies {
     }
 
     public static Remedy listPackages() {
-        return read("awa package status", section("PACKAGES"));
+        return read("awa package status", section("PACKAGES")).withEndpoint("/packages");
     }
 
     public static Remedy explainPackage(String name) {
-        return read("awa package explain " + name, section("PACKAGES"));
+        return read("awa package explain " + name, section("PACKAGES")).withEndpoint("/packages");
     }
 
     public static Remedy definePackage() {
@@ -141,11 +143,11 @@ public final class Remedies {
     }
 
     public static Remedy listServices() {
-        return read("awa services status", section("SERVICES"));
+        return read("awa services status", section("SERVICES")).withEndpoint("/services");
     }
 
     public static Remedy listMachines() {
-        return read("awa instances status", section("INSTANCES"));
+        return read("awa instances status", section("INSTANCES")).withEndpoint("/instances");
     }
 
     public static Remedy restart(String service) {
@@ -165,7 +167,7 @@ public final class Remedies {
     }
 
     public static Remedy listActions() {
-        return read("awa action list", section("ACTIONS"));
+        return read("awa action list", section("ACTIONS")).withEndpoint("/actions");
     }
 
     public static Remedy retryAction(long id) {
@@ -185,7 +187,7 @@ public final class Remedies {
     }
 
     public static Remedy listChecks() {
-        return read("awa check list", section("CHECKS"));
+        return read("awa check list", section("CHECKS")).withEndpoint("/checks");
     }
 
     public static Remedy acknowledgeCheck(String name) {

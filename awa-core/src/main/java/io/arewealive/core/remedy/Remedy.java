@@ -26,6 +26,16 @@ public record Remedy(
         return new Remedy(command, serviceCommand, javaCall, springProperties, false);
     }
 
+    /** Returns this remedy with the path at which the endpoint of a Spring Boot application offers it. */
+    Remedy withEndpoint(String path) {
+        return new Remedy(
+                command,
+                serviceCommand,
+                javaCall,
+                (needsQuorum ? "POST " : "") + "/actuator/awa" + path + " or " + javaCall,
+                needsQuorum);
+    }
+
     /** Returns this remedy as the beginning of a sentence. */
     Remedy capitalized() {
         return new Remedy(

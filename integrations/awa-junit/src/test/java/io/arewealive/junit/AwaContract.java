@@ -26,6 +26,7 @@ import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LockAttempt;
+import io.arewealive.failover.LockStatus;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.kv.Consistency;
@@ -265,6 +266,12 @@ abstract class AwaContract {
         assertFalse(failover().tryRun("migration", HOUR, unused -> {}));
         assertTrue(first.extend(HOUR.multipliedBy(2)));
         assertEquals(token, first.token());
+        assertEquals(
+                List.of(token),
+                awa().locks(LIMIT).stream()
+                        .filter(lock -> lock.name().equals("migration"))
+                        .map(LockStatus::token)
+                        .toList());
 
         first.close();
         assertFalse(first.isHeld());

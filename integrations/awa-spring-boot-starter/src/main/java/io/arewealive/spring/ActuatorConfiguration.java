@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Adds health and metrics if the application has their libraries. Spring Boot 3 and 4 have the health API in different packages. */
+/** Adds health, endpoint and metrics if the application has their libraries. Spring Boot 3 and 4 have the health API in different packages. */
 @Configuration(proxyBeanMethods = false)
 @Conditional(IfEnabled.class)
 class ActuatorConfiguration {
@@ -50,6 +50,18 @@ class ActuatorConfiguration {
                         .withDetails(health.details())
                         .build();
             };
+        }
+    }
+
+    /** Actuator itself decides whether the endpoint is exposed, and with which operations. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.Access")
+    static class Endpoint {
+
+        @Bean
+        @ConditionalOnMissingBean(name = "awaEndpoint")
+        AwaEndpoint awaEndpoint(Awa awa) {
+            return new AwaEndpoint(awa);
         }
     }
 

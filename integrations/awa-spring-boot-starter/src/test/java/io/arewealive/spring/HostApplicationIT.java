@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,6 +61,14 @@ class HostApplicationIT {
                     URI.create("http://127.0.0.1:" + httpPort + path).toURL().openStream()) {
                 return new String(response.readAllBytes(), StandardCharsets.UTF_8);
             }
+        }
+
+        int statusOf(String method, String path) throws IOException {
+            var connection = (HttpURLConnection) URI.create("http://127.0.0.1:" + httpPort + "/actuator/" + path)
+                    .toURL()
+                    .openConnection();
+            connection.setRequestMethod(method);
+            return connection.getResponseCode();
         }
 
         void awaitHealth(String text) {
@@ -130,6 +139,25 @@ class HostApplicationIT {
         assertTrue(log.contains("The configuration of AWA is invalid:\n\nawa.lease (environment AWA_LEASE)"), log);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {BOOT_3, BOOT_4})
+    void endpointChangesNothingUnlessAllowed(String version) throws Exception {
+        String exposure = "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE";
+        Instance reading = start(version, "reading", Map.of(exposure, "*"));
+        Instance writing =
+                start(version, "writing", Map.of(exposure, "*", "MANAGEMENT_ENDPOINT_AWA_ACCESS", "unrestricted"));
+        reading.awaitHealth("\"online\":2");
+        writing.awaitHealth("\"report\":");
+
+        assertEquals(404, reading.statusOf("POST", "awa/jobs/report/run"));
+        assertEquals(200, writing.statusOf("POST", "awa/jobs/report/run"));
+
+        awaiting().until(() -> reading.actuator("awa/jobs/report").contains("\"outcome\":\"done\""));
+        assertEquals(
+                1, query("SELECT id FROM note WHERE content LIKE 'report%'").size());
+        assertEquals("{\"locks\":[]}", reading.actuator("awa/locks"));
+    }
+
     @Test
     void bomManagesOnlyArtifactsOfAwa() throws IOException {
         String bom = Files.readString(Path.of("../awa-bom/target/bom.xml"));
@@ -148,6 +176,7 @@ class HostApplicationIT {
         for (Instance instance : List.of(old, next)) {
             instance.awaitHealth("\"online\":2");
             instance.awaitHealth("\"db\":");
+            assertEquals(404, instance.statusOf("GET", "awa"));
             assertTrue(instance.get("/awa").contains("2 of 2 online"));
             assertTrue(instance.actuator("metrics/awa.nodes?tag=state:online").contains("\"value\":2.0"));
             assertTrue(instance.actuator("metrics/hikaricp.connections.timeout").contains("\"value\":0.0"));

@@ -42,9 +42,15 @@ class MetadataTest {
                         "Whether to enable the health indicator of AWA.")
                 .add("defaultValue", true);
 
+        JsonObjectBuilder access = property(
+                        "management.endpoint.awa.access",
+                        "org.springframework.boot.actuate.endpoint.Access",
+                        "Permitted level of access for the endpoint awa.")
+                .add("defaultValue", "read-only");
+
         check(
                 "META-INF/spring-configuration-metadata.json",
-                Stream.concat(settings, Stream.of(enabled, health))
+                Stream.concat(settings, Stream.of(enabled, health, access))
                         .map(property -> "  " + property.build())
                         .distinct()
                         .collect(Collectors.joining(",\n", "{\"properties\": [\n", "\n]}\n")));

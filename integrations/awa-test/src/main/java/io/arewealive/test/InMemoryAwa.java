@@ -12,9 +12,11 @@ import io.arewealive.event.Events;
 import io.arewealive.exec.Exec;
 import io.arewealive.failover.Failover;
 import io.arewealive.failover.Jobs;
+import io.arewealive.failover.LockStatus;
 import io.arewealive.failover.Packages;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.internal.FormerQuestions;
+import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
@@ -72,6 +74,7 @@ public final class InMemoryAwa implements Awa {
     private final Store store;
     private final InMemoryJobs jobs;
     private final InMemoryFailover failover;
+    private final Locks locks;
     private final KeyValue keyValue;
     private final InMemoryRequests requests = new InMemoryRequests();
     private final StatusReport report;
@@ -89,7 +92,8 @@ public final class InMemoryAwa implements Awa {
         var history = new ChangeHistory(node);
         store = new Store(node, history::add);
         jobs = new InMemoryJobs(node, threads);
-        failover = new InMemoryFailover(node, threads, listeners, jobs, new Locks(node, store));
+        locks = new Locks(node, store);
+        failover = new InMemoryFailover(node, threads, listeners, jobs, locks);
         keyValue = new InMemoryKeyValue(node, store, history);
         report = new StatusReport(node, ID, start);
     }
@@ -206,6 +210,12 @@ public final class InMemoryAwa implements Awa {
     @Override
     public NodeId id() {
         return report.id();
+    }
+
+    @Override
+    public List<LockStatus> locks(Duration timeout) {
+        keyValue().get("locks", Consistency.LINEAR, timeout).orElseThrow(); // fails without a quorum, as in a real node
+        return node.read(locks::list);
     }
 
     @Override

@@ -3,12 +3,16 @@ package io.arewealive.test;
 import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.LockAttempt;
+import io.arewealive.failover.LockStatus;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** The locks of an in-memory node. Callers hold the node's monitor; the objects that they receive are thread-safe. */
@@ -55,6 +59,16 @@ final class Locks {
             boolean unused = Thread.interrupted();
         }
         return wasLost;
+    }
+
+    List<LockStatus> list() {
+        return new TreeMap<>(holders)
+                .entrySet().stream()
+                        .map(each -> each.getValue() instanceof HeldLock lock
+                                ? new LockStatus(
+                                        lock.name, Optional.of(InMemoryAwa.NODE), Optional.of(lock.origin), lock.token)
+                                : new LockStatus(each.getKey(), Optional.empty(), Optional.empty(), 0))
+                        .toList();
     }
 
     void interruptTasks() {

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.lock;
 
 import io.arewealive.core.failover.lock.LockRecords.LockHolder;
+import io.arewealive.failover.LockStatus;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KeyValue;
@@ -23,8 +24,8 @@ import java.util.OptionalLong;
 public record StoredLock(String name, Optional<String> holder, Optional<Instant> since, long token, KvEntry entry) {
 
     /** Returns all locks, sorted by name. Throws {@link io.arewealive.kv.ReadException} without a quorum. */
-    public static List<StoredLock> all(KeyValue store, Duration timeout) {
-        List<StoredLock> all = new ArrayList<>();
+    public static List<LockStatus> all(KeyValue store, Duration timeout) {
+        List<LockStatus> all = new ArrayList<>();
         String after = "";
         KvListing page;
         do {
@@ -34,7 +35,9 @@ public record StoredLock(String name, Optional<String> holder, Optional<Instant>
                 after = name;
                 if (WorkNames.isOfLock(name)) {
                     // The listing has brought the local copy up to date.
-                    read(store, name, Consistency.LOCAL, timeout).ifPresent(all::add);
+                    read(store, name, Consistency.LOCAL, timeout)
+                            .ifPresent(
+                                    lock -> all.add(new LockStatus(name, lock.holder(), lock.since(), lock.token())));
                 }
             }
         } while (page.more());

@@ -4,11 +4,10 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.failover.lock.StoredLock;
+import io.arewealive.failover.LockStatus;
 import io.arewealive.internal.WorkNames;
 import io.arewealive.jmx.Server;
 import io.arewealive.kv.ReadException;
-import io.arewealive.show.Column;
-import io.arewealive.show.Columns;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Group;
@@ -20,10 +19,8 @@ import io.arewealive.standalone.text.Outcomes;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.text.TextTable;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,19 +33,7 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND")
 public final class LockGroup extends Group {
 
-    private static final Columns<Row> COLUMNS = new Columns<>(
-            "Lock",
-            "A lock that is held.",
-            List.of(
-                    Column.text("name", "Name of the lock.", Row::name),
-                    Column.maybeText("holder", "The node that has acquired it.", Row::holder),
-                    Column.maybeTime("since", "When it was requested.", Row::since),
-                    Column.number("token", "fencing token", "Its fencing token.", Row::token)),
-            row -> new Row(row.text("name"), row.maybeText("holder"), row.maybeTime("since"), row.number("token")));
-
     private final Shell shell;
-
-    private record Row(String name, Optional<String> holder, Optional<Instant> since, long token) {}
 
     public LockGroup(Shell shell) {
         this.shell = shell;
@@ -82,19 +67,15 @@ public final class LockGroup extends Group {
 
         @Override
         protected int execute(Server server) {
-            List<Row> rows = read(
-                            server,
-                            () -> StoredLock.all(
-                                    server.keyValue(), serverOptions().timeout()))
-                    .stream()
-                    .map(lock -> new Row(lock.name(), lock.holder(), lock.since(), lock.token()))
-                    .toList();
+            List<LockStatus> rows = read(
+                    server,
+                    () -> StoredLock.all(server.keyValue(), serverOptions().timeout()));
             if (printing().json()) {
-                shell().print(JsonText.pretty(JsonText.list("locks", COLUMNS, rows)));
+                shell().print(JsonText.pretty(JsonText.list("locks", LockStatus.COLUMNS, rows)));
                 return Exit.DONE;
             }
             var table = new TextTable("Name", "Holder", "Since", "Token");
-            for (Row row : rows) {
+            for (LockStatus row : rows) {
                 table.row(
                         row.name(),
                         row.holder().orElse("unknown"),

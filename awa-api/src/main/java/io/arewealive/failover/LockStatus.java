@@ -1,0 +1,30 @@
+package io.arewealive.failover;
+
+import io.arewealive.show.Column;
+import io.arewealive.show.Columns;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A lock that is held.
+ *
+ * @param name the name of the lock
+ * @param holder the name of the node that has acquired it; empty if its record cannot be read
+ * @param since when it was requested, by the clock of that node
+ * @param token its fencing token
+ */
+public record LockStatus(String name, Optional<String> holder, Optional<Instant> since, long token) {
+
+    /** The columns of this record. */
+    public static final Columns<LockStatus> COLUMNS = new Columns<>(
+            "Lock",
+            "A lock that is held.",
+            List.of(
+                    Column.text("name", "Name of the lock.", LockStatus::name),
+                    Column.maybeText("holder", "The node that has acquired it.", LockStatus::holder),
+                    Column.maybeTime("since", "When it was requested.", LockStatus::since),
+                    Column.number("token", "fencing token", "Its fencing token.", LockStatus::token)),
+            row -> new LockStatus(
+                    row.text("name"), row.maybeText("holder"), row.maybeTime("since"), row.number("token")));
+}

@@ -1,0 +1,59 @@
+package io.arewealive.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.failover.Schedule;
+import io.arewealive.test.InMemoryAwa;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code HostApplicationIT} tests exposure and access with a web server. */
+class AwaEndpointTest {
+    @AutoClose
+    private final InMemoryAwa awa = new InMemoryAwa();
+
+    private final AwaEndpoint endpoint = new AwaEndpoint(awa);
+
+    @BeforeEach
+    void register() {
+        awa.schedule("report", Schedule.every(Duration.ofDays(1)), due -> {});
+    }
+
+    @Test
+    void operatesAJobAndShowsItsRuns() {
+        assertEquals(200, endpoint.change("jobs", "report", "run").getStatus());
+        Applications.awaiting()
+                .until(
+                        () -> endpoint.job("jobs", "report").getBody().toString(),
+                        text -> text.contains("runs=[{job=report") && !text.contains("running"));
+        assertEquals(200, endpoint.change("jobs", "report", "pause").getStatus());
+        assertTrue(endpoint.list("jobs").getBody().toString().contains("state=paused"));
+        assertEquals(200, endpoint.change("jobs", "report", "resume").getStatus());
+        assertFalse(endpoint.status().toString().contains("paused"));
+    }
+
+    @Test
+    void locksAreUnknownAndNothingChangesWithoutQuorum() {
+        awa.tryLock("migration", Duration.ofHours(1)).orElseThrow();
+        assertTrue(endpoint.list("locks").getBody().toString().contains("name=migration"));
+
+        awa.loseQuorum();
+
+        assertEquals(503, endpoint.list("locks").getStatus());
+        assertEquals(503, endpoint.change("jobs", "report", "run").getStatus());
+        assertTrue(endpoint.list("jobs").getBody().toString().contains("quorum=false"));
+    }
+
+    @Test
+    void refusesWhatDoesNotExist() {
+        assertEquals(404, endpoint.list("cluster").getStatus());
+        assertEquals(404, endpoint.job("nodes", "report").getStatus());
+        assertEquals(404, endpoint.change("jobs", "report", "forget").getStatus());
+        assertEquals(409, endpoint.change("jobs", "other", "run").getStatus());
+        assertEquals(4, endpoint.change("jobs", "no name", "run").getStatus() / 100);
+    }
+}
