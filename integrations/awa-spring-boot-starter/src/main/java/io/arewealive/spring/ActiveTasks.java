@@ -22,6 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInvocation;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -29,6 +31,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /** The candidacies and jobs of the annotated methods, from the moment the application is ready until it stops. Thread-safe. */
 final class ActiveTasks {
 
+    private static final Log LOG = LogFactory.getLog("io.arewealive");
+    private static final int MAX_NAMED = 10;
     private static final String SHUTDOWN_PHASE = "spring.lifecycle.timeout-per-shutdown-phase";
     private static final Duration MAX_STOP_TIMEOUT = Duration.ofDays(1);
 
@@ -77,7 +81,7 @@ final class ActiveTasks {
     }
 
     void proceedIfLeader(LeaderOnly annotation, MethodInvocation invocation) throws Throwable {
-        calls.run(() -> {
+        calls.run("the method " + invocation.getMethod().getName(), () -> {
             if (leadership(annotation).isLeader()) {
                 invocation.proceed();
             }
@@ -93,7 +97,19 @@ final class ActiveTasks {
         jobs.values().forEach(Registration::close);
         CompletableFuture<?> ended = calls.close();
         whileLeader.forEach(Leadership::close);
+        logWait(ended);
         return ended.thenRun(() -> leaderOnly.values().forEach(Leadership::close));
+    }
+
+    private void logWait(CompletableFuture<?> ended) {
+        List<String> names = calls.names();
+        if (!names.isEmpty()) {
+            LOG.info("the shutdown waits up to " + shutdownPhase().toSeconds() + " s (" + SHUTDOWN_PHASE + ") for "
+                    + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)))
+                    + (names.size() > MAX_NAMED ? " and others" : "") + "; jobs are interrupted after "
+                    + stopTimeout().toSeconds() + " s");
+            var unused = ended.thenRun(() -> LOG.info("all jobs and leader tasks have ended"));
+        }
     }
 
     private Leadership leadership(LeaderOnly annotation) {
@@ -120,7 +136,7 @@ final class ActiveTasks {
         Leadership leadership = leadership(name);
         leadership.setStopTimeout(limited(shutdownPhase()));
         whileLeader.add(leadership);
-        leadership.whileLeader(token -> calls.run(() -> task.invoke(token)));
+        leadership.whileLeader(token -> calls.run("the leader task " + name, () -> task.invoke(token)));
     }
 
     private void schedule(TaskMethod<ClusterScheduled> task) {
@@ -151,7 +167,7 @@ final class ActiveTasks {
 
     private List<JobInterceptor> interceptors(TaskMethod<?> task) {
         List<JobInterceptor> all = new ArrayList<>();
-        all.add((job, run, next) -> calls.runEvenIfClosed(() -> next.run(run)));
+        all.add((job, run, next) -> calls.runEvenIfClosed("the job " + job, () -> next.run(run)));
         beans.getBeanProvider(ObservationRegistry.class)
                 .ifUnique(registry -> all.add(new JobObservation(registry, task)));
         beans.getBeanProvider(JobInterceptor.class).orderedStream().forEach(all::add);

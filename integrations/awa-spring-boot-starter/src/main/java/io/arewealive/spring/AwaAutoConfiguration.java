@@ -27,6 +27,8 @@ public final class AwaAutoConfiguration {
 
     private final CompletableFuture<Boolean> started = new CompletableFuture<>();
 
+    private final ShutdownWait shutdown = new ShutdownWait();
+
     AwaAutoConfiguration() {}
 
     @Bean(NODE_BEAN)
@@ -50,7 +52,13 @@ public final class AwaAutoConfiguration {
     @Conditional(IfEnabled.class)
     TaskLifecycle awaTaskLifecycle(
             Awa awa, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
-        return new TaskLifecycle(awa, beans, environment, () -> started.complete(true));
+        return new TaskLifecycle(awa, beans, environment, () -> started.complete(true), shutdown);
+    }
+
+    @Bean
+    @Conditional(IfEnabled.class)
+    ShutdownWait awaShutdownWait() {
+        return shutdown;
     }
 
     @Bean

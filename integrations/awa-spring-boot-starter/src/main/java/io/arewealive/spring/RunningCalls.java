@@ -1,12 +1,15 @@
 package io.arewealive.spring;
 
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Counts running calls of annotated methods, so that a shutdown can wait for them. Thread-safe. */
 final class RunningCalls {
 
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    private int count;
+    private final Map<String, Integer> counts = new TreeMap<>();
     private boolean closed;
 
     /** A call that may throw {@code E}. */
@@ -15,8 +18,8 @@ final class RunningCalls {
     }
 
     /** Runs the call unless the shutdown has begun. */
-    <E extends Throwable> void run(Call<E> call) throws E {
-        runEvenIfClosed(() -> {
+    <E extends Throwable> void run(String name, Call<E> call) throws E {
+        runEvenIfClosed(name, () -> {
             if (!isClosed()) {
                 call.run();
             }
@@ -24,12 +27,12 @@ final class RunningCalls {
     }
 
     /** Runs a call that would otherwise be lost: a run that the node started just before the shutdown. */
-    <E extends Throwable> void runEvenIfClosed(Call<E> call) throws E {
-        enter();
+    <E extends Throwable> void runEvenIfClosed(String name, Call<E> call) throws E {
+        enter(name);
         try {
             call.run();
         } finally {
-            exit();
+            exit(name);
         }
     }
 
@@ -40,21 +43,25 @@ final class RunningCalls {
         return ended;
     }
 
+    synchronized List<String> names() {
+        return List.copyOf(counts.keySet());
+    }
+
     private synchronized boolean isClosed() {
         return closed;
     }
 
-    private synchronized void enter() {
-        count++;
+    private synchronized void enter(String name) {
+        counts.merge(name, 1, Integer::sum);
     }
 
-    private synchronized void exit() {
-        count--;
+    private synchronized void exit(String name) {
+        counts.computeIfPresent(name, (any, count) -> count > 1 ? count - 1 : null);
         completeIfEnded();
     }
 
     private void completeIfEnded() {
-        if (closed && count == 0) {
+        if (closed && counts.isEmpty()) {
             ended.complete(true);
         }
     }

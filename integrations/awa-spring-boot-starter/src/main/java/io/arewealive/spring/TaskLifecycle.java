@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -16,10 +15,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/**
- * Begins the annotated tasks when the application is ready, and ends them in the first phase of its shutdown, while all beans still work.
- * Spring limits the wait with {@code spring.lifecycle.timeout-per-shutdown-phase}.
- */
+/** Begins the annotated tasks when the application is ready, and tells them to end in the first phase of its shutdown, while all beans still work. */
 final class TaskLifecycle
         implements SmartLifecycle, SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
 
@@ -29,13 +25,19 @@ final class TaskLifecycle
     private final ConfigurableListableBeanFactory beans;
     private final ConfigurableEnvironment environment;
     private final Runnable onStart;
+    private final ShutdownWait shutdown;
     private boolean ready;
     private boolean running;
     private CountDownLatch waitEnded = new CountDownLatch(0);
     private volatile Optional<ActiveTasks> active = Optional.empty();
 
     TaskLifecycle(
-            Awa awa, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment, Runnable onStart) {
+            Awa awa,
+            ConfigurableListableBeanFactory beans,
+            ConfigurableEnvironment environment,
+            Runnable onStart,
+            ShutdownWait shutdown) {
+        this.shutdown = shutdown;
         this.onStart = onStart;
         this.awa = awa;
         this.beans = beans;
@@ -110,20 +112,11 @@ final class TaskLifecycle
     }
 
     @Override
-    public void stop() {
-        deactivate().join();
-    }
-
-    @Override
-    public void stop(Runnable callback) {
-        var unused = deactivate().whenComplete((result, failure) -> callback.run());
-    }
-
-    private synchronized CompletableFuture<?> deactivate() {
+    public synchronized void stop() {
         Optional<ActiveTasks> tasks = active;
         running = false;
         waitEnded.countDown();
         active = Optional.empty();
-        return tasks.isPresent() ? tasks.get().stop() : CompletableFuture.completedFuture(true);
+        tasks.map(ActiveTasks::stop).ifPresent(shutdown::expect);
     }
 }
