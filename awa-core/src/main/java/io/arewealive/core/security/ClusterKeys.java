@@ -151,6 +151,15 @@ public final class ClusterKeys {
                 + KeyRotation.describe(keys);
     }
 
+    /** Returns a warning if an authority has issued the presented certificate: its users expect that a renewed one is trusted. */
+    public synchronized Optional<String> authorityWarning() {
+        return identity.flatMap(present -> present.key().authority())
+                .map(
+                        authority -> "the certificate in " + file + " was issued by " + authority
+                                + ", but nodes trust only the certificates in that file, not their authority; a node with a renewed certificate is separated from the others"
+                                + " until all have the same file. Renew it in stages, or use the keys of awa init (see docs/security.md)");
+    }
+
     /** Returns why the current file is not used; empty if it is. */
     public synchronized Optional<String> problem() {
         return problem;

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import javax.security.auth.x500.X500Principal;
 
 /** The content of a PKCS12 file with the cluster's keys and the certificates that it trusts. */
 final class KeyFile {
@@ -52,6 +54,12 @@ final class KeyFile {
 
         Instant ends() {
             return certificate.getNotAfter().toInstant();
+        }
+
+        /** Returns the authority that has issued its certificate; empty if that is self-signed. */
+        Optional<X500Principal> authority() {
+            return Optional.of(certificate.getIssuerX500Principal())
+                    .filter(issuer -> !issuer.equals(certificate.getSubjectX500Principal()));
         }
 
         /** Returns whether its certificate may sign other certificates. */
@@ -161,6 +169,13 @@ final class KeyFile {
 
     List<Entry> certificates() {
         return entries().stream().filter(entry -> !entry.isKey()).toList();
+    }
+
+    /** Returns whether an entry has issued the certificate of another one. */
+    boolean isAuthority(Entry entry) {
+        return entries().stream()
+                .flatMap(each -> each.authority().stream())
+                .anyMatch(entry.certificate().getSubjectX500Principal()::equals);
     }
 
     boolean sharesACertificateWith(KeyFile other) {

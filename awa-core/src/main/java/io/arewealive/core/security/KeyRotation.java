@@ -112,7 +112,8 @@ final class KeyRotation {
     /** Describes the keys in a file, for people. */
     static String describe(KeyFile file) {
         return file.entries().stream()
-                .map(entry -> entry.alias() + (entry.isKey() ? "" : " (certificate only)") + " until " + end(entry))
+                .map(entry -> entry.alias() + (entry.isKey() ? "" : " (certificate only)") + " until " + end(entry)
+                        + (file.isAuthority(entry) ? " (but not the other certificates that it issues)" : ""))
                 .collect(Collectors.joining(", "));
     }
 

@@ -34,7 +34,12 @@ final class PinnedCertificates extends X509ExtendedTrustManager {
 
     void check(X509Certificate certificate) throws CertificateException {
         if (!contains(certificate)) {
-            throw new CertificateException("its certificate is none of this cluster's");
+            var issuer = certificate.getIssuerX500Principal();
+            boolean hasSameAuthority = !issuer.equals(certificate.getSubjectX500Principal())
+                    && trusted.stream()
+                            .anyMatch(each -> each.getIssuerX500Principal().equals(issuer));
+            throw new CertificateException("its certificate is none of this cluster's"
+                    + (hasSameAuthority ? "; it names the same authority, which is not enough" : ""));
         }
         try {
             certificate.checkValidity(Date.from(clock.instant()));

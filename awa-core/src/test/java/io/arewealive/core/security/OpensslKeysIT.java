@@ -2,15 +2,21 @@ package io.arewealive.core.security;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.testkit.SavedAs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,14 +66,30 @@ class OpensslKeysIT {
     }
 
     @Test
-    void trustsTheCertificateThatSignedTheKey() throws IOException, InterruptedException {
-        openssl("req -new -key new.key -subj /CN=signed -out signed.csr");
-        openssl("x509 -req -in signed.csr -CA old.pem -CAkey old.key -CAcreateserial -days 30 -out signed.pem");
-        openssl("pkcs12 -export -inkey new.key -in signed.pem -certfile old.pem -out keys.p12 -passout pass:"
-                + PASSWORD);
+    void readsTheCertificateThatSignedTheKey() throws IOException, InterruptedException {
+        issue();
         assertEquals(
                 List.of("CN=old"),
                 subjects(KeyFile.read(home.resolve("keys.p12"), PASSWORD).certificates()));
+    }
+
+    @Test
+    void saysThatARenewalByTheSameAuthorityIsNotTrusted() throws IOException, InterruptedException {
+        issue();
+        ClusterKeys keys = ClusterKeys.open(home.resolve("keys.p12"), PASSWORD, InstantSource.system());
+        var before = new PinnedCertificates(
+                keys.copy().entries().stream().map(KeyFile.Entry::certificate).collect(Collectors.toSet()),
+                InstantSource.system());
+        assertTrue(keys.authorityWarning().orElseThrow().contains("issued by CN=old, but nodes trust only"));
+
+        issue();
+
+        assertTrue(keys.refresh().orElseThrow().contains("but not the other certificates that it issues"));
+        var refusal = assertThrows(CertificateException.class, () -> before.check(keys.presentedCertificate()));
+        assertTrue(refusal.getMessage().endsWith("the same authority, which is not enough"));
+        openssl("pkcs12 -export -inkey new.key -in new.pem -certfile old.pem -out keys.p12 -passout pass:" + PASSWORD);
+        assertFalse(keys.refresh().orElseThrow().contains("issues"));
+        assertEquals(Optional.empty(), keys.authorityWarning());
     }
 
     @ParameterizedTest
@@ -93,5 +115,12 @@ class OpensslKeysIT {
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), output);
+    }
+
+    private static void issue() throws IOException, InterruptedException {
+        openssl("req -new -key new.key -subj /CN=signed -out signed.csr");
+        openssl("x509 -req -in signed.csr -CA old.pem -CAkey old.key -CAcreateserial -days 30 -out signed.pem");
+        openssl("pkcs12 -export -inkey new.key -in signed.pem -certfile old.pem -out keys.p12 -passout pass:"
+                + PASSWORD);
     }
 }

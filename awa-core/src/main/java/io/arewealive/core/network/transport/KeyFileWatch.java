@@ -26,10 +26,18 @@ final class KeyFileWatch {
         this.keys = keys;
         this.server = server;
         this.problemListener = trouble;
+        warnOfAuthority();
+    }
+
+    private void warnOfAuthority() {
+        keys.authorityWarning().ifPresent(text -> LOG.warn("node={} keys: {}", nodeName, text));
     }
 
     void check() {
-        keys.refresh().ifPresent(changed -> LOG.info("node={} keys: {}", nodeName, changed));
+        keys.refresh().ifPresent(changed -> {
+            LOG.info("node={} keys: {}", nodeName, changed);
+            warnOfAuthority();
+        });
         keys.problem().ifPresent(problemListener);
         List<NodeConnection> stale = server.allConnections().stream()
                 .filter(each -> each.session().filter(keys::stillTrusts).isEmpty())
