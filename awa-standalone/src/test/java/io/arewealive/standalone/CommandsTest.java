@@ -748,6 +748,16 @@ class CommandsTest {
     }
 
     @Test
+    void variablesOfAnApplicationDoNotDisturbAClient() {
+        var run = awa.variable("AWA_DISCOVERY_KEYS", "database")
+                .variable("AWA_NODE_ZONE", "")
+                .run("status", "--at", "127.0.0.1:7891");
+
+        assertEquals("", run.err());
+        assertEquals(0, run.code());
+    }
+
+    @Test
     void findsDataDirectoryLikeServer() throws IOException {
         awa.run("status");
         awa.run("status", "--data", "elsewhere");

@@ -125,4 +125,9 @@ public final class FakeServers implements Servers {
         doAnswer(call -> openConnections--).when(server).close();
         return server;
     }
+
+    @Override
+    public boolean isEmbedded(Path data) {
+        return false;
+    }
 }

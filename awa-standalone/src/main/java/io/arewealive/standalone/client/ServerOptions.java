@@ -1,7 +1,9 @@
 package io.arewealive.standalone.client;
 
+import io.arewealive.config.ConfigException;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ConfigLoader;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.LauncherPlan;
 import io.arewealive.standalone.cli.Seconds;
@@ -47,7 +49,7 @@ public final class ServerOptions {
 
     public Server connect(Shell shell) {
         if (at != null) {
-            return shell.servers().at(new ServerAccess(settings(shell)).to(at), timeout);
+            return shell.servers().at(new ServerAccess(clientSettings(shell)).to(at), timeout);
         }
         return shell.servers().of(dataDirectory(shell), timeout);
     }
@@ -92,6 +94,27 @@ public final class ServerOptions {
     /** Returns the settings that a server started with these options would use. */
     public AwaConfig settings(Shell shell) {
         return ConfigLoader.load(plan(), shell.sources().get());
+    }
+
+    /** In the container of an application, the environment has settings with which no standalone server could start. A client needs none of these. */
+    private AwaConfig clientSettings(Shell shell) {
+        try {
+            return settings(shell);
+        } catch (ConfigException e) {
+            Sources all = shell.sources().get();
+            Map<String, String> environment = new TreeMap<>(all.environment());
+            environment
+                    .keySet()
+                    .removeIf(name -> name.matches("AWA_(DISCOVERY|STORE|TIE_BREAKER|WITNESS|NODE|BIND).*"));
+            return ConfigLoader.load(
+                    plan(),
+                    new Sources(
+                            all.systemProperties(),
+                            environment,
+                            all.workingDirectory(),
+                            all.systemDirectory(),
+                            all.hostName()));
+        }
     }
 
     LauncherPlan plan() {

@@ -83,8 +83,11 @@ public final class ServersKeys {
         try {
             return serverOptions.settings(shell).security();
         } catch (ConfigException e) {
-            shell.say("awa: a server cannot start here with these settings:");
-            e.problems().forEach(problem -> shell.say("  " + problem));
+            // An application has further settings and resources, with which its environment is valid.
+            if (!shell.servers().isEmbedded(serverOptions.dataDirectory(shell))) {
+                shell.say("awa: a server cannot start here with these settings:");
+                e.problems().forEach(problem -> shell.say("  " + problem));
+            }
             return ConfigLoader.security(serverOptions.plan(), shell.sources().get());
         }
     }

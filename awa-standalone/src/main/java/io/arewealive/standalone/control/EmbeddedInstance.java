@@ -44,7 +44,7 @@ record EmbeddedInstance(long pid, Path data) {
             throw unreachable(
                     e
                             + "; run the command with a JDK as the user of that process, or open a JMX port in the service and"
-                            + " use --at HOST:PORT",
+                            + " use --at HOST:PORT; a Spring Boot application also has /actuator/awa",
                     e);
         }
     }

@@ -57,6 +57,11 @@ public final class JmxServers implements Servers {
     }
 
     @Override
+    public boolean isEmbedded(Path data) {
+        return EmbeddedInstance.of(data).isPresent();
+    }
+
+    @Override
     public Server at(Access access, Duration timeout) {
         access.tls().ifPresent(SSLContext::setDefault); // the TLS sockets of RMI cannot be configured in another way
         var server = new RemoteServer(

@@ -38,4 +38,7 @@ public interface Servers {
      * @param timeout the timeout for connecting and for each response
      */
     Server at(Access access, Duration timeout);
+
+    /** Returns whether a running application, and not a standalone server, uses this data directory. */
+    boolean isEmbedded(Path data);
 }
