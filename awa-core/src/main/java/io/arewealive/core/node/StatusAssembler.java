@@ -214,12 +214,7 @@ final class StatusAssembler {
             lastLeaderships = known;
         }
         List<LeadershipStatus> leaderships = known.rows();
-        added.addAll(vacancies.problems(
-                status,
-                leaderships,
-                PackageSection::isOfPackage,
-                name -> LeaderTaskProblems.hasFailed(name, now),
-                wording(status)));
+        added.addAll(vacancies.problems(status, leaderships, PackageSection::isOfPackage, now, wording(status)));
         added.addAll(LeaderTaskProblems.of(now, status, PackageSection::isOfPackage, wording(status)));
         return leaderships;
     }

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.LeadershipStatus;
@@ -27,7 +28,15 @@ public final class VacantLeaderships {
     private final LongSupplier nanos;
 
     /** When a status first showed each current vacancy. */
-    private final Map<String, Long> sinceNanos = new HashMap<>();
+    private final Map<Vacancy, Long> sinceNanos = new HashMap<>();
+
+    /** @param formerToken tells two vacancies apart if no status was read between them */
+    private record Vacancy(String name, long formerToken) {
+        static Vacancy of(String name, RecordSnapshot records) {
+            var former = records.formerHolders().get(LeadershipRecords.HOLDERS.key(name));
+            return new Vacancy(name, former == null ? 0 : former.entry().lease());
+        }
+    }
 
     public VacantLeaderships(LongSupplier nanos) {
         this.nanos = nanos;
@@ -37,27 +46,28 @@ public final class VacantLeaderships {
      * Returns the problems to report to operators; none without a quorum, which is reported as a problem of its own.
      *
      * @param isReportedElsewhere whether the vacancy of a leadership is already reported by another problem
-     * @param hasFailedTask whether the failure of its task explains the vacancy
      */
     public synchronized List<Problem> problems(
             ClusterStatus status,
             List<LeadershipStatus> leaderships,
             Predicate<String> isReportedElsewhere,
-            Predicate<String> hasFailedTask,
+            RecordSnapshot records,
             Wording wording) {
         List<LeadershipStatus> vacant = leaderships.stream()
                 .filter(each -> status.quorum() && each.leader().isEmpty())
                 .toList();
         sinceNanos
                 .keySet()
-                .retainAll(vacant.stream().map(LeadershipStatus::name).collect(Collectors.toSet()));
+                .retainAll(vacant.stream()
+                        .map(each -> Vacancy.of(each.name(), records))
+                        .collect(Collectors.toSet()));
         return vacant.stream()
                 .flatMap(each -> each
                         .problem()
                         .map(reason -> unreadable(each.name(), reason, wording))
                         .or(() -> isReportedElsewhere.test(each.name())
                                 ? Optional.empty()
-                                : vacant(status, each, hasFailedTask.test(each.name()), wording))
+                                : vacant(status, each, records, wording))
                         .stream())
                 .toList();
     }
@@ -74,7 +84,7 @@ public final class VacantLeaderships {
 
     /** Candidates that were deleted from the node table do not count, because they do not return. */
     private Optional<Problem> vacant(
-            ClusterStatus status, LeadershipStatus leadership, boolean isExplained, Wording wording) {
+            ClusterStatus status, LeadershipStatus leadership, RecordSnapshot records, Wording wording) {
         List<NodeStatus> candidates = status.nodes().stream()
                 .filter(node -> leadership.candidates().contains(node.name()))
                 .toList();
@@ -86,9 +96,10 @@ public final class VacantLeaderships {
                 .anyMatch(node ->
                         node.state() == NodeState.ONLINE && node.maintenance().isEmpty());
         long now = nanos.getAsLong();
-        if (!isElectable || isExplained) {
-            sinceNanos.remove(leadership.name());
-        } else if (now - sinceNanos.computeIfAbsent(leadership.name(), name -> now) >= MAX_VACANCY.toNanos()) {
+        Vacancy vacancy = Vacancy.of(leadership.name(), records);
+        if (!isElectable || LeaderTaskProblems.hasFailed(leadership.name(), records)) {
+            sinceNanos.remove(vacancy);
+        } else if (now - sinceNanos.computeIfAbsent(vacancy, first -> now) >= MAX_VACANCY.toNanos()) {
             return Optional.of(new Problem(
                     ProblemCode.LEADERSHIP_VACANT,
                     Severity.WARNING,

@@ -7,7 +7,9 @@ import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.failover.rules.Candidate;
 import io.arewealive.core.failover.rules.LeaderRecord;
 import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.remedy.Wording;
+import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
@@ -37,6 +39,8 @@ class LeadershipViewTest {
 
     private final KvState store = new KvState();
 
+    private final KeyHistory history = new KeyHistory();
+    private final ReplicatedRecords records = new ReplicatedRecords(() -> store, history);
     private long nanos;
     private final VacantLeaderships vacancies = new VacantLeaderships(() -> nanos);
 
@@ -115,7 +119,7 @@ class LeadershipViewTest {
                         statusWith(true, NodeState.OFFLINE),
                         LeadershipView.of(RecordSnapshot.of(store), true).leaderships(),
                         "report"::equals,
-                        name -> false,
+                        records.snapshot(),
                         Wording.COMMANDS),
                 "another problem already reports it");
     }
@@ -133,6 +137,21 @@ class LeadershipViewTest {
                 Severity.INFO,
                 problems(true, NodeState.ONLINE).get(0).severity(),
                 "the time counts from the return of the quorum");
+    }
+
+    @Test
+    void twoShortVacanciesAreNotTakenForALongOne() {
+        KvValue holder = store.find("awa/leadership/report").orElseThrow().value();
+        for (int election = 0; election < 2; election++) {
+            write(new KvWrite.All(List.of(
+                    new KvWrite.Grant(Duration.ofSeconds(2)),
+                    new KvWrite.Set("awa/leadership/report", holder, KvWrite.NEW_LEASE))));
+            var unused = records.snapshot();
+            nanos += Duration.ofMinutes(1).toNanos();
+            write(new KvWrite.Unset("awa/leadership/report"));
+
+            assertEquals(Severity.INFO, problems(true, NodeState.ONLINE).get(0).severity());
+        }
     }
 
     @Test
@@ -157,7 +176,7 @@ class LeadershipViewTest {
                 statusWith(quorum, states),
                 LeadershipView.of(RecordSnapshot.of(store), quorum).leaderships(),
                 name -> false,
-                name -> false,
+                records.snapshot(),
                 Wording.COMMANDS);
     }
 
@@ -196,7 +215,7 @@ class LeadershipViewTest {
     }
 
     private void write(KvWrite write) {
-        store.apply(write, new WriteContext("test", 0, 10_000, change -> {}, lease -> {}));
+        store.apply(write, new WriteContext("test", 0, 10_000, history::add, lease -> {}));
     }
 
     private static NodeId id(String name) {
