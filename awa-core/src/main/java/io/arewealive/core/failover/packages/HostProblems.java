@@ -40,8 +40,12 @@ final class HostProblems {
                 isInMaintenance ? Severity.INFO : usual,
                 "package " + view.name(),
                 view.definition().describeLinkLoss() + " on " + view.nameOf(presence)
-                        + (presence.mayRun() ? ", where it runs, so clients cannot reach it" : ""),
-                "check the cable and the port of the switch");
+                        + (presence.mayRun() ? ", where it runs, so clients may not reach it" : ""),
+                "check the cable and the port of the switch"
+                        + view.definition()
+                                .ping()
+                                .map(each -> ", and that " + each.ip() + " itself is up")
+                                .orElse(""));
     }
 
     private static Optional<Problem> differences(PackageView view, List<Presence> known) {
