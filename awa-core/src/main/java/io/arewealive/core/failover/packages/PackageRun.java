@@ -130,8 +130,8 @@ final class PackageRun {
 
     /** Ends this run without a stop. */
     CallResult detach() throws IOException, InterruptedException {
-        if (KeptRun.isHostStopping(context.exec())) {
-            return CallResult.failed("its host is shutting down");
+        if (KeptRun.mayHostBeStopping(context.exec())) {
+            return CallResult.failed("its host is shutting down, or systemd does not answer");
         }
         kept.save(token);
         return addresses.orElseThrow().makePermanent().map(CallResult::failed).orElseGet(this::release);

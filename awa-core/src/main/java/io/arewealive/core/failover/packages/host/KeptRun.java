@@ -2,6 +2,7 @@ package io.arewealive.core.failover.packages.host;
 
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
+import io.arewealive.exec.Execution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,14 +20,17 @@ public record KeptRun(Path directory) {
     private static final String MARKS = "marks";
     private static final List<String> FILES = List.of(MARKS, "start", "addresses");
 
-    /** Returns whether systemd is shutting the host down, and would end the package in any order. */
-    public static boolean isHostStopping(NodeExec exec) throws InterruptedException {
-        var call = ProgramCall.of(List.of("systemctl", "is-system-running"), Duration.ofSeconds(2));
+    /** Returns whether systemd may be shutting the host down, and would end the package in any order. */
+    public static boolean mayHostBeStopping(NodeExec exec) throws InterruptedException {
         return Files.exists(Path.of("/run/systemd/system"))
-                && exec.runUnrecorded("systemctl", call.forPackage())
-                        .out()
-                        .strip()
-                        .equals("stopping");
+                && mayHostBeStopping(
+                        exec, ProgramCall.of(List.of("systemctl", "is-system-running"), Duration.ofSeconds(5)));
+    }
+
+    /** A systemd that is too busy to answer may be busy with the shutdown. */
+    static boolean mayHostBeStopping(NodeExec exec, ProgramCall query) throws InterruptedException {
+        Execution answer = exec.runUnrecorded("systemctl", query.forPackage());
+        return answer.exitCode().isEmpty() || answer.out().strip().equals("stopping");
     }
 
     public void save(PackageToken run) throws IOException {
