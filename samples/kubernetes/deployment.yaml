@@ -19,10 +19,28 @@ spec:
       labels:
         app: orders
     spec:
-      # The loss of one host should not take all instances with it. Pods of the former release do not count.
+      automountServiceAccountToken: false
+      # 5 s for preStop, 30 s for jobs and requests (spring.lifecycle.timeout-per-shutdown-phase), and the rest for closing.
+      terminationGracePeriodSeconds: 60
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        runAsGroup: 1000
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      # The loss of one host or zone should not take all instances with it. Pods of the former release do not count.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: orders
+          matchLabelKeys: [pod-template-hash]
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
@@ -34,15 +52,50 @@ spec:
           ports:
             - name: awa
               containerPort: 7800
-          # Keep awa out of this group: pods that wait for a quorum would block the rollout that restores it.
+            - name: management
+              containerPort: 8081
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          resources:
+            requests:
+              cpu: 250m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          # Load balancers need a moment to stop sending requests.
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
           readinessProbe:
             httpGet:
               path: /actuator/health/readiness
-              port: 8080
+              port: management
+            periodSeconds: 5
+            timeoutSeconds: 5
           envFrom:
             - secretRef:
                 name: orders-database
           env:
+            # Do not publish this port: the endpoints have no password.
+            - name: MANAGEMENT_SERVER_PORT
+              value: "8081"
+            - name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE
+              value: health,prometheus,awa
+            # A pod that the cluster refuses is not ready. One without a quorum is, or it would block the rollout that restores the quorum.
+            - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
+              value: readinessState,awa
+            # Outlasts the pauses under a CPU limit. The tasks of a pod that is killed or hangs move only after this time.
+            - name: AWA_LEASE
+              value: 10s
+            # Empty, and without effect, where pods do not get this label from their node.
+            - name: AWA_NODE_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: AWA_BIND
               valueFrom:
                 fieldRef:
@@ -52,9 +105,13 @@ spec:
             - name: AWA_DATA
               value: /var/lib/awa
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: awa
               mountPath: /var/lib/awa
       volumes:
+        - name: tmp
+          emptyDir: {}
         # A container that is restarted in its pod need not load the data again.
         - name: awa
           emptyDir: {}

@@ -1,0 +1,67 @@
+"""A lost volume, a second pod with the same node name, a rollout and a lost quorum with statefulset.yaml."""
+
+import json
+import subprocess
+from pathlib import Path
+
+from sample import ROOT, WORK, Sample, wait
+
+
+def create_volume(name: str) -> None:
+    directory = Path("/var/lib/volumes", name)
+    directory.mkdir(parents=True)
+    node = {"key": "kubernetes.io/hostname", "operator": "In", "values": ["node"]}
+    sample.kubectl("create -f -", json.dumps({
+        "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name},
+        "spec": {"capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "local": {"path": str(directory)},
+                 "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [node]}]}}}}))
+
+
+def identities() -> dict[str, str]:
+    return {node["name"]: node["id"] for node in sample.actuator("orders-0", "awa/nodes")["nodes"]}
+
+
+def pod_without_volume_rejoins() -> None:
+    before = identities()
+    sample.kubectl("delete pvc awa-orders-1 --wait=false")
+    sample.apply("delete pod orders-1")
+    assert [name for name, identity in identities().items() if identity != before[name]] == ["orders-1"]
+
+
+def namesake_is_refused_and_not_ready() -> None:
+    before = identities()
+    spec = json.loads(sample.kubectl("get statefulset orders -o json"))["spec"]["template"]["spec"]
+    spec["hostname"] = "orders-2"
+    spec["volumes"].append({"name": "awa", "emptyDir": {}})
+    sample.kubectl("create -f -", json.dumps({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "namesake"}, "spec": spec}))
+    wait("the namesake has started", lambda: any("Started Orders" in file.read_text() for file in sample.logs.glob("*_namesake_*")))
+    sample.await_work()
+    sample.await_work()
+    assert "0/1" in sample.kubectl("get pod namesake") and identities() == before
+    assert "not-admitted" in [problem["code"] for problem in sample.actuator("namesake", "awa/problems")["problems"]]
+    sample.kubectl("delete pod namesake")
+
+
+def pod_without_quorum_is_ready() -> None:
+    sample.kubectl("scale statefulset/orders --replicas=1")
+    wait("there is no quorum", lambda: len(sample.pods()) == 1 and not sample.actuator("orders-0", "awa")["quorum"])
+    assert sample.actuator("orders-0", "health/readiness")["status"] == "UP"
+    sample.apply("scale statefulset/orders --replicas=3")
+
+
+sample = Sample("statefulset")
+core = min(ROOT.glob("awa-core/target/awa-core-*.jar"), key=lambda jar: len(jar.name))
+keys = WORK / "state/keys"
+subprocess.run(["java", "-jar", core, "--cluster", "orders", "--dir", keys], stdout=subprocess.DEVNULL, check=True)
+sample.kubectl(f"create secret generic orders-awa-keys --from-file={keys}/cluster.p12 --from-file={keys}/cluster.password")
+for number in range(4):
+    create_volume(f"disk-{number}")
+sample.apply("apply --validate=strict -f statefulset.yaml")
+
+pod_without_volume_rejoins()
+with sample.undisturbed():
+    sample.apply('patch statefulset/orders -p {"spec":{"template":{"metadata":{"labels":{"topology.kubernetes.io/zone":"east"}}}}}')
+assert [zone["nodes"] for zone in sample.actuator("orders-0", "awa/zones")["zones"]] == [sample.pods()]
+namesake_is_refused_and_not_ready()
+pod_without_quorum_is_ready()
+sample.finish()
