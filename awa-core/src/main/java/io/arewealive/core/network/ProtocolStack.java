@@ -119,13 +119,34 @@ public final class ProtocolStack {
                 .logViewWarnings(false);
         membership.setMembershipChangePolicy(
                 new LargestWinningPolicy()); // a new coordinator has to connect to all members
-        NAKACK4 broadcast = new NAKACK4();
+        NAKACK4 broadcast = new Broadcast();
         broadcast.capacity(WINDOW).logDiscardMessages(false).logNotFoundMessages(false);
         broadcast.setXmitInterval(RETRANSMIT_MILLIS);
         UNICAST4 unicast = new Unicast();
         unicast.capacity(WINDOW);
         unicast.setXmitInterval(RETRANSMIT_MILLIS);
         return List.of(merge, suspicion, broadcast, unicast, membership);
+    }
+
+    /** A new member may acknowledge before this node has installed its view. JGroups ignores that, too, but logs a warning. */
+    static final class Broadcast extends NAKACK4 {
+
+        Broadcast() {
+            setId(ClassConfigurator.getProtocolId(NAKACK4.class));
+        }
+
+        /** Returns the name of its MBean. */
+        @Override
+        public String getName() {
+            return NAKACK4.class.getSimpleName();
+        }
+
+        @Override
+        protected void handleAck(Address sender, long number) {
+            if (members.contains(sender)) {
+                super.handleAck(sender, number);
+            }
+        }
     }
 
     /**
