@@ -159,7 +159,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     public void snapshotChanged() {
 
         leaderships.snapshotChanged();
-        if (waitsForTurn) {
+        if (waitsForTurn || locks.hasWaiters()) {
             LockSupport.unpark(thread);
         }
         if (!started && JobRecords.existIn(context.records().snapshot())) {

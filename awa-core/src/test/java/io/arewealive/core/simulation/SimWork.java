@@ -100,7 +100,7 @@ final class SimWork {
     }
 
     void snapshotChanged() {
-        if (leaderships.isWaitingForTurn() || jobs.isWaitingForOthers()) {
+        if (leaderships.isWaitingForTurn() || jobs.isWaitingForOthers() || locks.hasWaiters()) {
             wakeAfter(0);
         }
     }

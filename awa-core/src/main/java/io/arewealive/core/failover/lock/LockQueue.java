@@ -58,7 +58,15 @@ final class LockQueue implements AutoCloseable {
         }
     }
 
-    /** Returns whether no caller on an online node has waited longer. */
+    /** Without a quorum, a renewal stays overdue. */
+    long nanosUntilRenewal() {
+        long now = context.nanos().getAsLong();
+        return lease.isRenewalDue(now)
+                ? RENEWAL.toNanos() / 4
+                : Math.min(lease.deadlineNanos(now), now + RENEWAL.toNanos()) - now;
+    }
+
+    /** Returns whether no caller on an online node has waited longer. Any thread may call this. */
     boolean isFirst() {
         RecordSnapshot records = context.records().snapshot();
         long own = records.revision(WAITERS, ticket);

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -22,12 +23,13 @@ public record LockRequest(
         CallerWaits waits,
         StartupWait startup,
         LockReleases releases,
+        LockTurns turns,
         Supplier<String> newId,
         String name,
         Duration atMost) {
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
-    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(20).toNanos();
+    private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
 
     public LockAttempt attempt() {
         return logged(write(startup.await(LockLease.WRITE_TIMEOUT)));
@@ -55,7 +57,7 @@ public record LockRequest(
     }
 
     /**
-     * Waits for the lock. Callers poll the local copy of the records, and only the first in the queue tries to acquire it.
+     * Waits for the lock. Only the first caller in the queue tries to acquire it, as soon as the local copy of the records shows its release.
      *
      * @param requireOpen throws if the node is closed
      */
@@ -64,16 +66,26 @@ public record LockRequest(
 
         try (var queue = new LockQueue(context, waits, name, newId.get())) {
             LockAttempt attempt = writeIfFirst(queue);
-            while (attempt.acquired().isEmpty() && deadlineNanos - nowNanos() > 0) {
-                do {
-                    queue.keepPlace();
-                    waits.sleep(POLL_INTERVAL_NANOS);
-                    requireOpen.run();
-                } while (!appearsAvailable() && deadlineNanos - nowNanos() > 0);
+            for (boolean isRetry = false;
+                    attempt.acquired().isEmpty() && deadlineNanos - nowNanos() > 0;
+                    isRetry = true) {
+                if (isRetry) {
+                    waits.sleep(RETRY_NANOS); // the copy may be outdated, or the store may refuse all writes
+                }
+                awaitTurn(queue, deadlineNanos, requireOpen);
                 attempt = writeIfFirst(queue);
             }
             return logged(attempt);
         }
+    }
+
+    private void awaitTurn(LockQueue queue, long deadlineNanos, Runnable requireOpen) throws InterruptedException {
+        BooleanSupplier isTurn = () -> appearsAvailable() && queue.isFirst();
+        do {
+            queue.keepPlace();
+            turns.await(isTurn, Math.min(deadlineNanos - nowNanos(), queue.nanosUntilRenewal()));
+            requireOpen.run();
+        } while (!isTurn.getAsBoolean() && deadlineNanos - nowNanos() > 0);
     }
 
     /** Without a quorum the queue is unknown, and the write provides the reason. */
@@ -103,7 +115,7 @@ public record LockRequest(
         if (wasReleasing
                 && attempt instanceof LockAttempt.LockedElsewhere
                 && waits.completes(released, deadlineNanos - nowNanos())) {
-            return writeOnce(Duration.ofNanos(Math.max(POLL_INTERVAL_NANOS, deadlineNanos - nowNanos())));
+            return writeOnce(Duration.ofNanos(Math.max(RETRY_NANOS, deadlineNanos - nowNanos())));
         }
         return attempt;
     }

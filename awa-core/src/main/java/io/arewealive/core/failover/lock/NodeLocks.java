@@ -19,6 +19,7 @@ public final class NodeLocks {
     private final LeaseLosses.Listener losses;
     private final Runnable wake;
     private final LockReleases releases;
+    private final LockTurns turns;
     private final Set<LockedTask> tasks = ConcurrentHashMap.newKeySet();
     private final AtomicLong lastRequest = new AtomicLong();
     private final AtomicInteger pendingWrites = new AtomicInteger();
@@ -33,6 +34,7 @@ public final class NodeLocks {
             Runnable wake) {
         this.losses = losses;
         this.waits = waits;
+        this.turns = new LockTurns(waits);
         this.startup = startup;
         this.wake = wake;
         this.context = node.withStore((earlier, command, timeout, then) -> {
@@ -50,7 +52,7 @@ public final class NodeLocks {
 
     public LockRequest request(String name, Duration atMost) {
         return new LockRequest(
-                context, waits, startup, releases, this::newRequestId, name, HeldLock.requireTime(atMost));
+                context, waits, startup, releases, turns, this::newRequestId, name, HeldLock.requireTime(atMost));
     }
 
     private String newRequestId() {
@@ -67,8 +69,9 @@ public final class NodeLocks {
         };
     }
 
-    /** Renews, interrupts and releases what is due. Returns when to call this again. */
+    /** Renews, interrupts, releases and wakes what is due. Call it after each change of the records, and at the returned time. */
     public long tick() {
+        turns.update();
         long deadline = releases.tick(context.nanos().getAsLong());
         for (LockedTask task : tasks) {
             deadline = Math.min(deadline, task.tick(context.nanos().getAsLong(), losses));
@@ -76,8 +79,14 @@ public final class NodeLocks {
         return deadline;
     }
 
+    /** Returns whether callers wait, so that each change of the nodes needs a {@link #tick}, too. */
+    public boolean hasWaiters() {
+        return !turns.isEmpty();
+    }
+
     public void beginClose() {
         isClosing = true;
+        turns.close();
         tasks.forEach(LockedTask::interrupt);
     }
 

@@ -87,6 +87,7 @@ class NodeLocksTest {
     private boolean hasQuorum = true;
     private Runnable duringWrite = () -> {};
     private long nanos = START;
+    private int sleeps;
     private long tickNanos = Long.MAX_VALUE;
 
     private final CallerWaits waits = new CallerWaits() {
@@ -105,6 +106,7 @@ class NodeLocksTest {
 
         @Override
         void sleep(long time) {
+            sleeps++;
             pass(time, () -> false);
         }
     };
@@ -395,6 +397,8 @@ class NodeLocksTest {
 
         assertEquals(7_000, millis());
         assertEquals(Optional.empty(), store.term(2));
+        assertEquals(0, sleeps);
+        assertFalse(locks.hasWaiters());
     }
 
     @Test
@@ -443,6 +447,39 @@ class NodeLocksTest {
                 }));
     }
 
+    @Test
+    void interruptionEndsTheWaitAndGivesThePlaceUp() {
+        attempt(HOUR).orElseThrow();
+        script.put(1_000L, Thread.currentThread()::interrupt);
+
+        assertThrows(InterruptedException.class, this::await);
+
+        assertEquals(Optional.empty(), store.term(2));
+    }
+
+    @Test
+    void closeWakesTheWaitingCaller() {
+        attempt(HOUR).orElseThrow();
+        script.put(500L, locks::beginClose);
+
+        assertThrows(
+                IllegalStateException.class,
+                () -> locks.request("report", TIME).await(TIME, () -> {
+                    throw new IllegalStateException("closed");
+                }));
+
+        assertEquals(500, millis());
+    }
+
+    @Test
+    void storeThatRefusesWritesIsNotFlooded() throws InterruptedException {
+        fates.addAll(Collections.nCopies(10, Fate.REJECTED));
+
+        assertTrue(await().acquired().isPresent());
+
+        assertEquals(160, millis());
+    }
+
     private LockAttempt await() throws InterruptedException {
         return locks.request("report", TIME).await(TIME, () -> {});
     }
@@ -482,6 +519,9 @@ class NodeLocksTest {
             }
             nanos += 20 * MILLI;
             script.getOrDefault(millis(), () -> {}).run();
+            if (script.containsKey(millis()) && locks.hasWaiters()) {
+                tickNanos = nanos;
+            }
             if (nanos >= tickNanos) {
                 tickNanos = locks.tick();
             }

@@ -10,6 +10,7 @@ import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.kv.KvChange;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -18,6 +19,7 @@ public final class SimLocks {
     public static final String NAME = "lock";
 
     private final NodeLocks locks;
+    private boolean isClosed;
 
     private static final class VirtualWaits extends CallerWaits {
         @Override
@@ -58,7 +60,15 @@ public final class SimLocks {
     }
 
     public LockAttempt await(Duration atMost, Duration timeout) throws InterruptedException {
-        return locks.request(NAME, atMost).await(timeout, () -> {});
+        try {
+            return locks.request(NAME, atMost).await(timeout, () -> {
+                if (isClosed) {
+                    throw new CancellationException();
+                }
+            });
+        } catch (CancellationException e) {
+            return new LockAttempt.Unavailable("the node is closed");
+        }
     }
 
     public LockAttempt run(Duration atMost, LeaderTask task) throws Exception {
@@ -70,10 +80,15 @@ public final class SimLocks {
     }
 
     public void close() {
+        isClosed = true;
         locks.beginClose();
     }
 
     public boolean isDone() {
         return locks.isDone();
+    }
+
+    public boolean hasWaiters() {
+        return locks.hasWaiters();
     }
 }
