@@ -160,6 +160,9 @@ public final class SimDatabase extends SimStorage {
             return new LogAnswer.Done(true);
         }
         LogWrite write = ((LogRequest.Write) request).write();
+        if (write.isCheck()) {
+            return new LogAnswer.Done(LogCodec.passesCheck(rows.values(), write.head()));
+        }
         write.blocks().forEach((key, block) -> blocks.putIfAbsent(key, LogCodec.textOf(block)));
         DiscoveryRow head = LogCodec.rowOf(write.head());
         execute(List.of(RowChange.put(write.expectedRevision(), head)));

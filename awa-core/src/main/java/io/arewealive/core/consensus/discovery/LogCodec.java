@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.raft.RaftCodec;
 import io.arewealive.core.consensus.raft.StoredLog;
 import io.arewealive.node.NodeId;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
@@ -48,6 +49,16 @@ public final class LogCodec {
                         in.optional(each -> new NodeId(each.uuid())),
                         in.i64(),
                         readLog(in))));
+    }
+
+    /** Returns whether these rows of a cluster pass {@link io.arewealive.core.consensus.raft.LogWrite#checkOf} this head. */
+    public static boolean passesCheck(Collection<DiscoveryRow> rows, LogHead head) {
+        return rows.contains(rowOf(head))
+                && rows.stream()
+                        .filter(InstanceEntry::isStoredIn)
+                        .map(DiscoveryRow::key)
+                        .toList()
+                        .equals(head.owner().map(InstanceEntry::keyOf).stream().toList());
     }
 
     public static String textOf(LogBlock block) {

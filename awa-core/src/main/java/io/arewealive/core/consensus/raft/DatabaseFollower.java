@@ -128,13 +128,18 @@ final class DatabaseFollower {
         LogHead head = database.head().get();
         Invariants.require(head.term() <= replica.term(), "the term of the database decreases");
         boolean isSilent = replica.now - lastResponse >= replica.timingNanos.heartbeat();
+        boolean onlyChecks = database.use().isAlone() && replica.membership().isOpen() && !isLagging;
         boolean isDue = (isNeeded && readRound > round)
-                || ((isNeeded || isLagging) && isSilent)
+                || ((isNeeded || isLagging) && isSilent && !onlyChecks)
                 || !ownsHead
                 || database.isDoubted();
         attempt = attempt.or(() -> (isUsed() ? continuation(head, isDue) : removal(head))
                 .map(draft -> new Attempt(
                         draft.toWrite(replica.term()), currentRound, replica.log.lastIndex(), replica.now)));
+        if (attempt.isEmpty() && isSilent && onlyChecks) {
+            // It keeps the former round: a successor concludes from an unchanged head that no lease was renewed.
+            attempt = Optional.of(new Attempt(LogWrite.checkOf(head), round, matched, replica.now));
+        }
         attempt.map(Attempt::write).ifPresent(database::write);
     }
 

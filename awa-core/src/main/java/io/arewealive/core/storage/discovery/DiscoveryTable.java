@@ -136,6 +136,9 @@ public final class DiscoveryTable {
             return new LogAnswer.Done(blocks.discard(discard.firstNeeded()));
         }
         LogWrite write = ((LogRequest.Write) request).write();
+        if (write.isCheck()) {
+            return new LogAnswer.Done(LogCodec.passesCheck(select(connection), write.head()));
+        }
         DiscoveryRow head = LogCodec.rowOf(write.head());
         List<RowChange> changes = List.of(RowChange.put(write.expectedRevision(), head));
         uniqueness.requireKey(connection, changes);

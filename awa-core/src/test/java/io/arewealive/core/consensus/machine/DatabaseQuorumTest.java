@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.discovery.LogCodec;
@@ -93,6 +94,38 @@ class DatabaseQuorumTest {
         cluster.settle(epoch == 1 ? SOON : LONG, 4);
         assertTrue(has(4, "first"));
         assertEquals(epoch, status(4).epoch());
+    }
+
+    @Test
+    void onlyInstanceWritesNothingWhileIdleButNoticesAnOutage() {
+        form(1);
+        var head = database.head();
+
+        cluster.run(LONG);
+
+        assertEquals(head, database.head());
+        assertTrue(status(1).quorum()
+                && cluster.read(1, "first", SOON).orElseThrow().isPresent());
+        assertNotEquals(head, database.head(), "a linearizable read still needs a write");
+        database.disconnect(1);
+        cluster.runUntil(SOON, "no quorum", () -> !status(1).quorum());
+    }
+
+    @Test
+    void newInstanceThatRegistersSlowlyDoesNotUnseatTheOnlyOne() {
+        form(1);
+        long term = status(1).term();
+        cluster.cut(1, 2);
+        database.hangsUntilNanos = cluster.nanos() + Duration.ofMillis(800).toNanos();
+        database.start(2);
+        cluster.run(Duration.ofMillis(700));
+        cluster.host(1).frozen = true;
+        cluster.run(Duration.ofMillis(800));
+        cluster.host(1).frozen = false;
+
+        cluster.run(LONG);
+
+        assertEquals(term, database.head().orElseThrow().term());
     }
 
     @Test

@@ -146,6 +146,25 @@ class DatabaseFollowerTest {
         assertThrows(IllegalStateException.class, () -> send(0, false));
     }
 
+    @Test
+    void checkOfTheOnlyInstanceConfirmsNoRound() {
+        lead(QuorumRule.DATABASE, head(5, 4, 2, 3));
+        replica.database.use(new RaftInput.DatabaseUse(true, true, true, 0));
+        writeAll();
+        replica.now += 1_000 * MILLI;
+
+        follower.send(7, true, 0);
+
+        assertTrue(OneMachine.effects(replica.out.drain(), RaftEffect.WriteDatabase.class)
+                .get(0)
+                .write()
+                .isCheck());
+        answer(LogWrite.Result.APPLIED);
+        assertEquals(List.of(0L, replica.now), List.of(follower.round(), follower.lastResponseNanos()));
+        replica.now += 1_000 * MILLI;
+        assertFalse(send(7, true).orElseThrow().isCheck());
+    }
+
     private void lead(QuorumRule rule, LogHead head) {
         replica = DatabaseVoterTest.replica(rule);
         replica.restore(replica.log.snapshot(), state);

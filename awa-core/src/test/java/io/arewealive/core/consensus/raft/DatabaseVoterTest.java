@@ -165,9 +165,9 @@ class DatabaseVoterTest {
         read(head(8, 4, 2, 1));
         assertTrue(voter.nextTerm() > 8);
 
-        voter.use(new RaftInput.DatabaseUse(true, true, 9));
+        voter.use(new RaftInput.DatabaseUse(true, true, false, 9));
         assertEquals(9, voter.nextTerm());
-        voter.use(new RaftInput.DatabaseUse(true, true, 8));
+        voter.use(new RaftInput.DatabaseUse(true, true, false, 8));
         assertTrue(voter.nextTerm() > 8);
     }
 

@@ -138,6 +138,11 @@ abstract class DiscoveryTableContract {
         assertEquals(new LogAnswer.Done(true), table.execute(write));
         assertEquals(new LogAnswer.Done(true), table.execute(write), "a repetition");
         assertEquals(new LogAnswer.Done(false), table.execute(rival));
+        assertEquals(new LogAnswer.Done(true), table.execute(new LogRequest.Write(LogWrite.checkOf(head))));
+        assertEquals(
+                new LogAnswer.Done(false),
+                table.execute(
+                        new LogRequest.Write(LogWrite.checkOf(rival.write().head()))));
         assertEquals(List.of(LogCodec.rowOf(head)), table.list());
         assertEquals(new LogAnswer.Blocks(Map.of(first, large)), table.execute(new LogRequest.Read(first)));
 

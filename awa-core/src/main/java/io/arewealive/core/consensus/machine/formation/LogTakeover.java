@@ -16,6 +16,7 @@ import io.arewealive.core.consensus.state.FencingTokens;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.node.Node;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Tells Raft what the discovery table shows of the log, and loads that log when this node needs it. Called from the node's loop only. */
@@ -32,6 +33,10 @@ final class LogTakeover {
     private long offeredRevision;
     private long quorumNanos;
     private long emptyNanos;
+    private boolean isAlone;
+
+    /** Since when the table has shown this node. Until then, a leader may have believed itself alone, and written nothing. */
+    private OptionalLong registeredNanos = OptionalLong.empty();
 
     /** @param enter makes this node a member of the cluster and the epoch of a head */
     LogTakeover(MachineContext context, DiscoveryView view, Replication replication, Consumer<LogHead> enter) {
@@ -68,7 +73,10 @@ final class LogTakeover {
                 || (context.isLeader() && QuorumChoice.agreed(context) != QuorumSetting.INSTANCES);
         context.outbox()
                 .toRaft(new RaftInput.DatabaseUse(
-                        storesLog, mayTakeOver(), FencingTokens.termAt(context.wallMillis())));
+                        storesLog,
+                        mayTakeOver(),
+                        isAlone && view.isCurrent(),
+                        FencingTokens.termAt(context.wallMillis())));
     }
 
     private boolean mayTakeOver() {
@@ -85,6 +93,10 @@ final class LogTakeover {
      * @param mayEnter whether this node is registered, and belongs to no other cluster
      */
     void tableRead(long sentNanos, boolean mayEnter) {
+        boolean isRegistered = view.rowOf(context.self()).isPresent();
+        registeredNanos =
+                isRegistered ? OptionalLong.of(registeredNanos.orElse(context.nanos())) : OptionalLong.empty();
+        isAlone = isRegistered && view.instances().count() == 1;
         Optional<LogHead> head = view.head().filter(any -> view.isCurrent());
         boolean isAbandoned = !context.raft().quorum()
                 && head.filter(each -> isAbandoned(each, sentNanos)).isPresent();
@@ -120,7 +132,9 @@ final class LogTakeover {
 
     /** A leader that misses a voter keeps writing, so silence counts from when this node has lost it. */
     private boolean isAbandoned(LogHead head, long sentNanos) {
-        long silence = Math.min(sentNanos - view.headSinceNanos(), sentNanos - quorumNanos);
+        long silence = Math.min(
+                Math.min(sentNanos - view.headSinceNanos(), sentNanos - quorumNanos),
+                sentNanos - registeredNanos.orElse(sentNanos));
         return silence >= context.tuning().raft().electionMin().toNanos()
                 || head.owner()
                         .filter(owner -> !owner.equals(context.self()))
