@@ -36,10 +36,15 @@ public final class ReplicatedRecords {
         this.history = history;
     }
 
-    /** Adds a callback for changes. Called on the thread of the event loop; must return immediately. */
+    /** Adds a callback for changes other than those of locks. Called on the thread of the event loop; must return immediately. */
     public void addListener(Runnable listener) {
         listeners.add(listener);
         history.setOwnKeyListener(() -> listeners.forEach(Runnable::run));
+    }
+
+    /** Sets such a callback for the changes of locks. */
+    public void setLockListener(Runnable listener) {
+        history.setLockListener(listener);
     }
 
     /** Returns the current records; the same object as before if none has changed. Never waits for the network or for a disk. */

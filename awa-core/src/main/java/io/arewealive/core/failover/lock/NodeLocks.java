@@ -42,6 +42,11 @@ public final class NodeLocks {
             node.store().submit(earlier, command, timeout, then.andThen(outcome -> written()));
         });
         this.releases = new LockReleases(context, wake);
+        node.records().setLockListener(() -> {
+            if (hasWaiters()) {
+                wake.run();
+            }
+        });
     }
 
     private void written() {

@@ -35,6 +35,7 @@ public final class KeyHistory {
     private int waiting;
     private boolean closed;
     private volatile Runnable ownKeyListener = () -> {};
+    private volatile Runnable lockListener = () -> {};
 
     /**
      * Sets a callback for changes of AWA's own keys other than locks, to which no rule reacts. It is also called after many other changes, so that
@@ -44,14 +45,21 @@ public final class KeyHistory {
         ownKeyListener = call;
     }
 
+    /** Sets a callback for the remaining changes of AWA's own keys, which are those of locks. */
+    public void setLockListener(Runnable call) {
+        lockListener = call;
+    }
+
     /** Adds the changes of one transaction, so that no reader sees only a part of them. */
     public void addAll(List<KvChange> changes) {
         boolean isRelevant = false;
+        boolean isOwn = false;
         lock.lock();
         try {
             for (KvChange change : changes) {
                 append(change);
                 isRelevant |= isRelevant(change);
+                isOwn |= change.key().startsWith(KvKeys.OWN);
             }
             signalWaiters();
         } finally {
@@ -59,6 +67,8 @@ public final class KeyHistory {
         }
         if (isRelevant) {
             ownKeyListener.run();
+        } else if (isOwn) {
+            lockListener.run();
         }
     }
 

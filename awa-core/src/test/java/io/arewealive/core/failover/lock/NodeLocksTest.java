@@ -519,7 +519,7 @@ class NodeLocksTest {
             }
             nanos += 20 * MILLI;
             script.getOrDefault(millis(), () -> {}).run();
-            if (script.containsKey(millis()) && locks.hasWaiters()) {
+            if (otherNode != NodeState.ONLINE && locks.hasWaiters()) {
                 tickNanos = nanos;
             }
             if (nanos >= tickNanos) {
