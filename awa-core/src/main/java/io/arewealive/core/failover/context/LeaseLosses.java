@@ -41,7 +41,7 @@ public final class LeaseLosses {
     /** Receives the losses of one kind of work. */
     @FunctionalInterface
     public interface Listener {
-        /** @param confirmedNanos when the last confirmed renewal was sent */
+        /** Reports a loss, with the time at which the last confirmed renewal was sent. */
         void expired(String name, long confirmedNanos);
     }
 
