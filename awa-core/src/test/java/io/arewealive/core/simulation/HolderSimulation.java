@@ -295,7 +295,7 @@ final class HolderSimulation extends World {
     }
 
     private static WriteContext writer(Consumer<KvChange> changes, LongConsumer leases) {
-        return new WriteContext("", 0, 1 << 20, changes, leases::accept);
+        return new WriteContext("", 0, 1 << 20, changes, leases);
     }
 
     @Override

@@ -38,7 +38,7 @@ class AwaEndpointTest {
 
     @Test
     void locksAreUnknownAndNothingChangesWithoutQuorum() {
-        awa.tryLock("migration", Duration.ofHours(1)).orElseThrow();
+        assertTrue(awa.tryLock("migration", Duration.ofHours(1)).isPresent());
         assertTrue(endpoint.list("locks").getBody().toString().contains("name=migration"));
 
         awa.loseQuorum();

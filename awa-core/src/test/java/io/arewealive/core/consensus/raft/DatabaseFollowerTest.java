@@ -52,7 +52,7 @@ class DatabaseFollowerTest {
         assertEquals(
                 List.of(41L, 3L),
                 List.of(first.expectedRevision(), first.head().log().commit()));
-        send(2, false).orElseThrow();
+        assertTrue(send(2, false).isPresent());
         answer(LogWrite.Result.CONFLICT);
         assertEquals(List.of(0L, Long.MAX_VALUE), List.of(follower.matched(), follower.neededIndex()));
     }
@@ -74,7 +74,7 @@ class DatabaseFollowerTest {
         for (int millis : new int[] {0, 501, 500}) {
             assertFalse(follower.isAwaited());
             replica.now += 100 * MILLI;
-            send(0, false).orElseThrow();
+            assertTrue(send(0, false).isPresent());
             replica.now += millis * MILLI;
             answer(LogWrite.Result.APPLIED);
         }

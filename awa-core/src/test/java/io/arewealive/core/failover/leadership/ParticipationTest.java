@@ -106,7 +106,8 @@ class ParticipationTest {
         part.whileLeader(this::slowTask);
         part.addListener(this::slowListener);
         part.acquired(7, 100, HOLDER);
-        assertEquals(Set.of("started", "notified"), Set.of(next(calls), next(calls)));
+        String first = next(calls);
+        assertEquals(Set.of("started", "notified"), Set.of(first, next(calls)));
 
         lose();
 

@@ -449,7 +449,7 @@ class NodeLocksTest {
 
     @Test
     void interruptionEndsTheWaitAndGivesThePlaceUp() {
-        attempt(HOUR).orElseThrow();
+        assertTrue(attempt(HOUR).isPresent());
         script.put(1_000L, Thread.currentThread()::interrupt);
 
         assertThrows(InterruptedException.class, this::await);
@@ -459,7 +459,7 @@ class NodeLocksTest {
 
     @Test
     void closeWakesTheWaitingCaller() {
-        attempt(HOUR).orElseThrow();
+        assertTrue(attempt(HOUR).isPresent());
         script.put(500L, locks::beginClose);
 
         assertThrows(
@@ -487,7 +487,7 @@ class NodeLocksTest {
     private LockAttempt runFor(int seconds) throws Exception {
         return locks.request("report", TIME)
                 .run(
-                        token -> pass(seconds * 1_000 * MILLI, Thread.currentThread()::isInterrupted),
+                        token -> pass(seconds * 1_000L * MILLI, Thread.currentThread()::isInterrupted),
                         locks::keepRenewing);
     }
 
