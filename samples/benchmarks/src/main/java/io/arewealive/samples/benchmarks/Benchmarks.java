@@ -1,5 +1,6 @@
 package io.arewealive.samples.benchmarks;
 
+import io.arewealive.samples.benchmarks.coordination.ContendedLockBenchmark;
 import io.arewealive.samples.benchmarks.coordination.JobBenchmark;
 import io.arewealive.samples.benchmarks.coordination.LeaderTaskBenchmark;
 import io.arewealive.samples.benchmarks.coordination.LockBenchmark;
@@ -30,6 +31,7 @@ import io.arewealive.samples.benchmarks.startup.StartupBenchmark;
 import io.arewealive.samples.benchmarks.store.DatabaseBenchmark;
 import io.arewealive.samples.benchmarks.store.KeyValueBenchmark;
 import io.arewealive.samples.benchmarks.store.NodeTableUpdateBenchmark;
+import io.arewealive.samples.benchmarks.store.WalBenchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +130,8 @@ public final class Benchmarks {
             case DATABASE -> new DatabaseBenchmark(context)::measure;
             case JOBS -> new JobBenchmark(context)::measure;
             case LOCKS -> new LockBenchmark(context)::measure;
+            case WAL -> new WalBenchmark(context)::measure;
+            case QUEUE -> new ContendedLockBenchmark(context)::measure;
             case TASKS -> new LeaderTaskBenchmark(context)::measure;
             case SPRING -> new SpringStartBenchmark(context)::measure;
             case KV -> new KeyValueBenchmark(context)::measure;

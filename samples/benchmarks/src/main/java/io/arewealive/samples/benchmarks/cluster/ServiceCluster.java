@@ -9,19 +9,25 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
-/** Three instances of a service in separate JVMs, which embed AWA or a peer. Their names are their indexes. */
+/** Up to three instances of a service in separate JVMs, which embed AWA or a peer. Their names are their indexes. */
 public final class ServiceCluster implements AutoCloseable {
 
-    private static final int SIZE = 3;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final BenchmarkContext context;
+    private final int size;
     private final List<CommandProcess> instances = new ArrayList<>();
 
     public ServiceCluster(BenchmarkContext context) {
+        this(context, 3);
+    }
+
+    public ServiceCluster(BenchmarkContext context, int size) {
         this.context = context;
+        this.size = size;
     }
 
     /** Starts nodes that have a list of addresses and a data directory. */
@@ -41,8 +47,12 @@ public final class ServiceCluster implements AutoCloseable {
     }
 
     public void startPeer(String mainClass) throws IOException {
-        for (int i = 0; i < SIZE; i++) {
-            instances.add(CommandProcess.startPeer(context, mainClass, Integer.toString(i)));
+        startPeer(mainClass, Integer::toString);
+    }
+
+    public void startPeer(String mainClass, IntFunction<String> argument) throws IOException {
+        for (int i = 0; i < size; i++) {
+            instances.add(CommandProcess.startPeer(context, mainClass, argument.apply(i)));
         }
     }
 
@@ -52,7 +62,7 @@ public final class ServiceCluster implements AutoCloseable {
 
     private void startNodes(String cluster, String profile, List<Integer> ports, String discovery) throws IOException {
         String keys = context.keys().directory().map(Path::toString).orElse("-");
-        for (int i = 0; i < SIZE; i++) {
+        for (int i = 0; i < size; i++) {
             instances.add(CommandProcess.start(
                     context,
                     ServiceNode.class,
@@ -64,19 +74,24 @@ public final class ServiceCluster implements AutoCloseable {
                     discovery));
         }
         Wait.until(
-                "three voters",
+                "all instances vote",
                 POLL_INTERVAL,
-                () -> executeOnAll("voters").stream().allMatch(Integer.toString(SIZE)::equals));
+                () -> executeOnAll("voters").stream().allMatch(Integer.toString(size)::equals));
     }
 
     /** Executes a command on all instances at the same time, and returns their results. */
     public List<String> executeOnAll(String command) throws IOException {
-        for (CommandProcess instance : instances) {
-            instance.send(command);
+        return executeOnEach(index -> command);
+    }
+
+    /** The same with a command for each index. */
+    public List<String> executeOnEach(IntFunction<String> command) throws IOException {
+        for (int i = 0; i < size; i++) {
+            instances.get(i).send(command.apply(i));
         }
         List<String> results = new ArrayList<>();
-        for (CommandProcess instance : instances) {
-            results.add(instance.awaitResult(command));
+        for (int i = 0; i < size; i++) {
+            results.add(instances.get(i).awaitResult(command.apply(i)));
         }
         return results;
     }
@@ -92,7 +107,7 @@ public final class ServiceCluster implements AutoCloseable {
     }
 
     public CommandProcess follower() {
-        return instances.get((instances.indexOf(leader()) + 1) % SIZE);
+        return instances.get((instances.indexOf(leader()) + 1) % size);
     }
 
     public List<Long> pids() {

@@ -62,6 +62,14 @@ public final class ServiceNode {
             case "schedule" -> schedule(Integer.parseInt(words[1]), Duration.parse(words[2]));
             case "runs" -> runs.format(Instant.parse(words[1]));
             case "lock" -> LockLoad.execute(words, this::acquireAndRelease);
+            case "contend" ->
+                LockLoad.execute(
+                        words,
+                        own -> awa.failover()
+                                .awaitLock("shared", LockLoad.EXPIRY, LockLoad.EXPIRY)
+                                .acquired()
+                                .orElseThrow()
+                                .close());
             case "lead" -> lead(Integer.parseInt(words[1]));
             case "running" -> Integer.toString(runningTasks.get());
             case "threads" -> Integer.toString(threadCount() - threadsWithoutAwa - runningTasks.get());

@@ -73,12 +73,16 @@ public final class ZooKeeperCluster implements LeaderCandidates.Launcher, AutoCl
     /** Starts a service that knows the addresses of all servers. */
     @Override
     public RecordedProcess start(int i) throws IOException {
-        List<String> addresses = ports.stream().map(port -> "127.0.0.1:" + port).toList();
+
         return start(
                 "web-" + (i + 1),
                 "CuratorCandidate",
-                String.join(",", addresses),
+                String.join(",", addresses()),
                 Integer.toString(2 * timing.tickMillis));
+    }
+
+    public List<String> addresses() {
+        return ports.stream().map(port -> "127.0.0.1:" + port).toList();
     }
 
     /** Waits for a server whose mode is {@code leader} or {@code follower}, and returns its address. */

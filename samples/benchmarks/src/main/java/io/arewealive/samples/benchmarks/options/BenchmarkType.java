@@ -30,10 +30,14 @@ public enum BenchmarkType {
     KV,
     /** Writes with a database in the quorum. */
     DATABASE,
+    /** The WAL of PostgreSQL. */
+    WAL,
     /** Many jobs that are due at the same time. */
     JOBS,
     /** Acquiring and releasing locks. */
     LOCKS,
+    /** One lock for which several threads wait. */
+    QUEUE,
     /** Many leader tasks. */
     TASKS,
     /** The start of a Spring Boot application. */

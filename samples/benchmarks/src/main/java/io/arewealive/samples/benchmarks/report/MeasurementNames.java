@@ -49,6 +49,10 @@ public final class MeasurementNames {
     public static final String ON_FOLLOWER = "on a follower, ";
     public static final String LOCK_1_THREAD = "one thread, mean";
     public static final String LOCK_64_THREADS = "64 threads";
+    public static final String LOCK_HANDOVERS = LOCK + "8 threads that wait for one lock";
+    public static final String WAL_IDLE = "WAL with a daily job, instances: ";
+    public static final String WAL_TASK = "WAL with a leader task, instances: ";
+    public static final String WAL_JOB = "WAL with a job each second, instances: ";
     public static final String TASKS_RUNNING = "1,000 leader tasks, until all run";
     public static final String TASKS_THREADS = "1,000 leader tasks, threads of each node beyond its running tasks";
     public static final String TASKS_CPU = "1,000 leader tasks, CPU seconds a minute of each node";

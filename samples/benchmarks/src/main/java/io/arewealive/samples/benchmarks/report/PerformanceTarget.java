@@ -80,8 +80,10 @@ sealed interface PerformanceTarget {
                         .or(() -> RunResults.named(name, run.awa).findFirst()));
     }
 
-    static PerformanceTarget baseline() {
+    static PerformanceTarget baseline(double factor) {
         return new Ratio(
-                1, "the baseline", (result, run) -> RunResults.find(result.name(), result.profile(), run.baseline));
+                factor,
+                "the baseline",
+                (result, run) -> RunResults.find(result.name(), result.profile(), run.baseline));
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Threads that each acquire and release a lock of their own, repeatedly and without a pause. */
+/** Threads that each acquire and release a lock, repeatedly and without a pause. Each has a name of its own. */
 public final class LockLoad {
 
     /** The time after which a lock expires, in the products that need one. */
@@ -20,7 +20,7 @@ public final class LockLoad {
 
     /** The locks of a product. */
     public interface Locks {
-        /** Acquires a lock without waiting and releases it. Throws an exception if it was not acquired. */
+        /** Acquires a lock and releases it. Throws an exception if it was not acquired. */
         void acquireAndRelease(String name) throws Exception;
     }
 

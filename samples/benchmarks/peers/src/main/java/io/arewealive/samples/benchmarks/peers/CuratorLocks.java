@@ -26,9 +26,10 @@ public final class CuratorLocks {
             client.start();
             Map<String, InterProcessMutex> mutexes = new ConcurrentHashMap<>();
             CommandLoop.run(words -> LockLoad.execute(words, name -> {
-                InterProcessMutex mutex =
-                        mutexes.computeIfAbsent(name, first -> new InterProcessMutex(client, "/" + name));
-                if (!mutex.acquire(0, TimeUnit.SECONDS)) {
+                boolean contends = words[0].equals("contend");
+                InterProcessMutex mutex = mutexes.computeIfAbsent(
+                        name, first -> new InterProcessMutex(client, contends ? "/shared" : "/" + name));
+                if (!mutex.acquire(contends ? LockLoad.EXPIRY.toSeconds() : 0, TimeUnit.SECONDS)) {
                     throw new IllegalStateException(name + " was not acquired");
                 }
                 mutex.release();

@@ -24,6 +24,7 @@ public final class DbSchedulerPeer {
     private static final double UPPER_LIMIT = 4;
 
     private static final String SCHEMA = """
+            DROP TABLE IF EXISTS scheduled_tasks;
             CREATE TABLE scheduled_tasks (
                 task_name TEXT, task_instance TEXT, task_data BYTEA, execution_time TIMESTAMPTZ NOT NULL, picked BOOLEAN NOT NULL,
                 picked_by TEXT, last_success TIMESTAMPTZ, last_failure TIMESTAMPTZ, consecutive_failures INT, last_heartbeat TIMESTAMPTZ,

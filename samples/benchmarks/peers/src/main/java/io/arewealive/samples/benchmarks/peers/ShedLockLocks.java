@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public final class ShedLockLocks {
 
     private static final String SCHEMA = """
-            CREATE TABLE shedlock (
+            CREATE TABLE IF NOT EXISTS shedlock (
                 name VARCHAR(64) PRIMARY KEY, lock_until TIMESTAMP NOT NULL, locked_at TIMESTAMP NOT NULL, locked_by VARCHAR(255) NOT NULL)
             """;
 
@@ -24,16 +24,20 @@ public final class ShedLockLocks {
 
     /** Executes commands until stdin is closed. */
     public static void main(String... args) throws IOException, SQLException {
-        DataSource pool = Postgres.pool();
-        Postgres.execute(pool, SCHEMA);
-        var provider = new JdbcTemplateLockProvider(JdbcTemplateLockProvider.Configuration.builder()
-                .withJdbcTemplate(new JdbcTemplate(pool))
-                .usingDbTime()
-                .build());
+        JdbcTemplateLockProvider provider = provider();
         CommandLoop.run(words -> LockLoad.execute(
                 words,
                 name -> provider.lock(new LockConfiguration(ClockProvider.now(), name, LockLoad.EXPIRY, Duration.ZERO))
                         .orElseThrow(() -> new IllegalStateException(name + " was not acquired"))
                         .unlock()));
+    }
+
+    static JdbcTemplateLockProvider provider() throws SQLException {
+        DataSource pool = Postgres.pool();
+        Postgres.execute(pool, SCHEMA);
+        return new JdbcTemplateLockProvider(JdbcTemplateLockProvider.Configuration.builder()
+                .withJdbcTemplate(new JdbcTemplate(pool))
+                .usingDbTime()
+                .build());
     }
 }
