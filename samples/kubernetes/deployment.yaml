@@ -27,7 +27,6 @@ spec:
         runAsUser: 1000
         runAsGroup: 1000
         fsGroup: 1000
-        fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
       # The loss of one host or zone should not take all instances with it. Pods of the former release do not count.

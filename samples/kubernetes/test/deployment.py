@@ -55,6 +55,13 @@ def work_moves_after_oom_kill() -> None:
     sample.await_work()
 
 
+def job_is_paused_and_resumed() -> None:
+    pod = sample.pods()[0]
+    for operation, state in (("pause", "paused"), ("resume", "waiting")):
+        sample.kubectl(f"create --raw {sample.path(pod)}/actuator/awa/jobs/report/{operation} -f /dev/null")
+        wait(f"the job is {state}", lambda: sample.actuator(pod, "awa/jobs/report")["state"] == state)
+
+
 def short_lease_is_lost_with_its_cause() -> None:
     wait("the cluster has the new lease", lambda: sample.lines("awa.lease is now 1s"))
     keep_busy(120)
@@ -78,6 +85,7 @@ with sample.undisturbed():
     sample.apply("rollout resume deployment/orders")
 run_report()
 wait("the job has run", lambda: [run["outcome"] for run in sample.actuator(sample.pods()[1], "awa/jobs/report")["runs"]] == ["done"])
+job_is_paused_and_resumed()
 status = awa("status")
 assert "3 of 3 online" in status and "AWA_" not in status, status
 leader_stays_under_load()

@@ -4,7 +4,7 @@ import json
 import subprocess
 from pathlib import Path
 
-from sample import ROOT, WORK, Sample, wait
+from sample import ROOT, SAMPLES, WORK, Sample, wait
 
 
 def create_volume(name: str) -> None:
@@ -24,7 +24,10 @@ def identities() -> dict[str, str]:
 def pod_without_volume_rejoins() -> None:
     before = identities()
     sample.kubectl("delete pvc awa-orders-1 --wait=false")
-    sample.apply("delete pod orders-1")
+    uid = sample.kubectl("get pod orders-1 -o jsonpath={.metadata.uid}")
+    sample.kubectl("delete pod orders-1 --wait=false")  # kubectl may otherwise wait for the successor of that name
+    wait("the pod is gone", lambda: uid not in sample.kubectl("get pods -o json"))
+    sample.apply("rollout status statefulset/orders")
     assert [name for name, identity in identities().items() if identity != before[name]] == ["orders-1"]
 
 
@@ -56,6 +59,9 @@ subprocess.run(["java", "-jar", core, "--cluster", "orders", "--dir", keys], std
 sample.kubectl(f"create secret generic orders-awa-keys --from-file={keys}/cluster.p12 --from-file={keys}/cluster.password")
 for number in range(4):
     create_volume(f"disk-{number}")
+# The volumes first belong to another user, as after a manifest that has left the user to the image.
+sample.kubectl("apply -f -", (SAMPLES / "statefulset.yaml").read_text().replace("runAsUser: 1000", "runAsUser: 2000"))
+wait("the cluster has formed", sample.is_complete)
 sample.apply("apply --validate=strict -f statefulset.yaml")
 
 pod_without_volume_rejoins()
