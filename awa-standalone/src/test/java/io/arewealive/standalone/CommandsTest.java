@@ -625,6 +625,7 @@ class CommandsTest {
                 master  db-2  db-1
                 """, run.out());
         assertEquals(1, run.code());
+        assertTrue(run.err().contains("nothing moves until there is a quorum"));
         assertTrue(awa.run("rehearse", "db-2", "--json").out().contains("\"next\": \"db-1\""));
     }
 

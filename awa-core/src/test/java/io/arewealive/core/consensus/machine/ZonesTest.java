@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.discovery.QuorumSetting;
@@ -100,6 +101,7 @@ class ZonesTest {
                 .isDone());
         cluster.run(LIMIT);
         assertEquals(2, essential().size());
+        assertFalse(status().problems().toString().contains("in three zones"));
         cluster.run(Duration.ofMinutes(1));
         lost.forEach(number -> cluster.boot(cluster.host(number)));
         assertSteady();

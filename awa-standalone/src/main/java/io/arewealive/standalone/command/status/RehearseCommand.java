@@ -152,6 +152,9 @@ public final class RehearseCommand extends StatusQueryCommand {
                     move.from(),
                     move.successors().isEmpty() ? "none" : String.join(" or ", move.successors())));
             shell().print(table.lines(usesColors()));
+            if (!loss.canWrite()) {
+                shell().say("awa: nothing moves until there is a quorum again");
+            }
         }
     }
 

@@ -138,7 +138,8 @@ public final class JoinStatus {
                         .map(unused -> "correct the port in awa.join or awa.node.port, and start it again"))
                 .orElseGet(() -> context.setup().join().isEmpty()
                         ? "set awa.join to a node of the cluster, or awa.first=true on the first node; instances with a common database can use awa.discovery=database"
-                        : "make sure that " + String.join(", ", context.setup().join()) + " are running and reachable");
+                        : "make sure that " + String.join(", ", context.setup().join()) + " are running and reachable"
+                                + (isAlone() ? "" : ", and that their cluster has a quorum"));
     }
 
     /** Returns the mismatch with another node, if this node is isolated: its own keys or cluster name may be wrong. */

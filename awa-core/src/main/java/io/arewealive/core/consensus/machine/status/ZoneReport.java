@@ -73,6 +73,8 @@ record ZoneReport(MachineContext context) {
         String remedy = context.raft().membership().usesDatabase()
                 ? "run an instance in another zone"
                 : "run nodes that may vote in three zones; a witness is enough for the third";
+        boolean lacksVoter =
+                !context.raft().membership().allVoters().allMatch(id -> RedundancyReport.works(context, id));
         return zones.stream()
                 .filter(ZoneStatus::essential)
                 .map(zone -> new Problem(
@@ -80,7 +82,9 @@ record ZoneReport(MachineContext context) {
                         Severity.INFO,
                         "zone " + zone.name(),
                         "its loss would stop all writes: too few voters work outside of it",
-                        remedy))
+                        lacksVoter || zones.size() >= 3
+                                ? "start the nodes that are away, and let those in other zones vote"
+                                : remedy))
                 .toList();
     }
 }
