@@ -18,6 +18,7 @@ import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
+import io.arewealive.status.ZoneStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,11 @@ public final class Examples {
                 .with(Section.SERVICES, List.of(shop(StateCode.SILENT, "Connection refused")))
                 .with(Section.INSTANCES, List.of(instance()))
                 .with(Section.ACTIONS, List.of(restart()))
-                .with(Section.CHECKS, List.of(disk()));
+                .with(Section.CHECKS, List.of(disk()))
+                .with(
+                        Section.ZONES,
+                        List.of(new ZoneStatus(
+                                "east", List.of("web-1"), List.of("web-1"), false, List.of("the database"))));
     }
 
     /** Returns the leadership {@code master}, held since {@link #NOON}. */

@@ -9,7 +9,6 @@ import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
 import io.arewealive.core.settings.DiscoverySettings;
 import io.arewealive.core.settings.HeapCheck;
-import io.arewealive.core.settings.keys.Keys;
 import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.node.Node;
@@ -48,7 +47,7 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, R
     NodeSetup setup(Node self, DataDirectory data) {
         return new NodeSetup(
                 self,
-                config.setting(Keys.ZONE.name()),
+                config.setting("awa.node.zone"),
                 config.identity().cluster(),
                 Version.text(),
                 data.path()

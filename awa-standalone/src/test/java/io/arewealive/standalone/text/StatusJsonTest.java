@@ -49,6 +49,7 @@ class StatusJsonTest {
                         "checks",
                         "jobs",
                         "runs",
+                        "zones",
                         "voters",
                         "security",
                         "nodes",

@@ -168,6 +168,7 @@ public final class ExampleCluster {
 
     /** Returns a node that can only be read, so a handler that changes anything fails. */
     public Awa awa() {
-        return Restricted.to(awa, "status", "localState", "events", "last", "since", "log", "failover", "isLeader");
+        return Restricted.to(
+                awa, "status", "localState", "events", "last", "since", "log", "failover", "isLeader", "lostLeases");
     }
 }
