@@ -22,6 +22,7 @@ class StatusLinesTest {
                         "web-1  127.0.0.1  7800  Online   leader  3               2026-01-02T11:59:00Z",
                         "web-2  127.0.0.1  7801  Suspect  voter   2, behind by 1  2026-01-02T11:59:00Z  silent for 3.1 s",
                         "web-3  127.0.0.1  7802  Unknown  none    -               2026-01-02T11:59:00Z",
+                        "Zones: east (web-1)",
                         "WARNING web-2: silent for 3.1 s [node-suspect]",
                         "  -> look whether its process is paused"),
                 VIEW.lines());
