@@ -3,6 +3,8 @@ package io.arewealive.core.remedy;
 import static io.arewealive.core.remedy.Remedy.read;
 import static io.arewealive.core.remedy.Remedy.write;
 
+import java.util.Locale;
+
 /** The operations on a running cluster that messages advise. */
 public final class Remedies {
 
@@ -107,11 +109,11 @@ public final class Remedies {
     }
 
     public static Remedy listPackages() {
-        return read("awa package status", section("PACKAGES")).withEndpoint("/packages");
+        return showSection("awa package status", "PACKAGES");
     }
 
     public static Remedy explainPackage(String name) {
-        return read("awa package explain " + name, section("PACKAGES")).withEndpoint("/packages");
+        return showSection("awa package explain " + name, "PACKAGES");
     }
 
     public static Remedy definePackage() {
@@ -143,11 +145,11 @@ public final class Remedies {
     }
 
     public static Remedy listServices() {
-        return read("awa services status", section("SERVICES")).withEndpoint("/services");
+        return showSection("awa services status", "SERVICES");
     }
 
     public static Remedy listMachines() {
-        return read("awa instances status", section("INSTANCES")).withEndpoint("/instances");
+        return showSection("awa instances status", "INSTANCES");
     }
 
     public static Remedy restart(String service) {
@@ -167,7 +169,7 @@ public final class Remedies {
     }
 
     public static Remedy listActions() {
-        return read("awa action list", section("ACTIONS")).withEndpoint("/actions");
+        return showSection("awa action list", "ACTIONS");
     }
 
     public static Remedy retryAction(long id) {
@@ -187,7 +189,7 @@ public final class Remedies {
     }
 
     public static Remedy listChecks() {
-        return read("awa check list", section("CHECKS")).withEndpoint("/checks");
+        return showSection("awa check list", "CHECKS");
     }
 
     public static Remedy acknowledgeCheck(String name) {
@@ -204,8 +206,9 @@ public final class Remedies {
         return write("awa check unschedule " + name, "monitoring().unscheduleCheck(" + quoted(name) + ")");
     }
 
-    private static String section(String name) {
-        return "status().sections().of(Section." + name + ")";
+    private static Remedy showSection(String command, String constant) {
+        return read(command, "status().sections().of(Section." + constant + ")")
+                .withEndpoint("/" + constant.toLowerCase(Locale.ROOT));
     }
 
     private static String quoted(String text) {

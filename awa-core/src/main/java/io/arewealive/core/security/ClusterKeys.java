@@ -153,7 +153,7 @@ public final class ClusterKeys {
 
     /** Returns a warning if an authority has issued the presented certificate: its users expect that a renewed one is trusted. */
     public synchronized Optional<String> authorityWarning() {
-        return identity.flatMap(present -> present.key().authority())
+        return identity.flatMap(present -> KeyFile.authorityOf(present.key().certificate()))
                 .map(
                         authority -> "the certificate in " + file + " was issued by " + authority
                                 + ", but nodes trust only the certificates in that file, not their authority; a node with a renewed certificate is separated from the others"

@@ -56,12 +56,6 @@ final class KeyFile {
             return certificate.getNotAfter().toInstant();
         }
 
-        /** Returns the authority that has issued its certificate; empty if that is self-signed. */
-        Optional<X500Principal> authority() {
-            return Optional.of(certificate.getIssuerX500Principal())
-                    .filter(issuer -> !issuer.equals(certificate.getSubjectX500Principal()));
-        }
-
         /** Returns whether its certificate may sign other certificates. */
         boolean canSign() {
             return certificate.getBasicConstraints() >= 0;
@@ -171,10 +165,16 @@ final class KeyFile {
         return entries().stream().filter(entry -> !entry.isKey()).toList();
     }
 
+    /** Returns the authority that has issued a certificate; empty if that is self-signed. */
+    static Optional<X500Principal> authorityOf(X509Certificate certificate) {
+        return Optional.of(certificate.getIssuerX500Principal())
+                .filter(issuer -> !issuer.equals(certificate.getSubjectX500Principal()));
+    }
+
     /** Returns whether an entry has issued the certificate of another one. */
     boolean isAuthority(Entry entry) {
         return entries().stream()
-                .flatMap(each -> each.authority().stream())
+                .flatMap(each -> authorityOf(each.certificate()).stream())
                 .anyMatch(entry.certificate().getSubjectX500Principal()::equals);
     }
 

@@ -34,10 +34,11 @@ final class PinnedCertificates extends X509ExtendedTrustManager {
 
     void check(X509Certificate certificate) throws CertificateException {
         if (!contains(certificate)) {
-            var issuer = certificate.getIssuerX500Principal();
-            boolean hasSameAuthority = !issuer.equals(certificate.getSubjectX500Principal())
-                    && trusted.stream()
-                            .anyMatch(each -> each.getIssuerX500Principal().equals(issuer));
+            boolean hasSameAuthority = KeyFile.authorityOf(certificate)
+                    .filter(issuer -> trusted.stream()
+                            .map(X509Certificate::getIssuerX500Principal)
+                            .anyMatch(issuer::equals))
+                    .isPresent();
             throw new CertificateException("its certificate is none of this cluster's"
                     + (hasSameAuthority ? "; it names the same authority, which is not enough" : ""));
         }

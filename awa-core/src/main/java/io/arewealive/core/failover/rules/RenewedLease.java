@@ -131,7 +131,7 @@ public final class RenewedLease {
         return confirmedNanos;
     }
 
-    /** Returns the same if the tenure has run out; empty while it lasts, even if the store has ended the lease. */
+    /** Returns {@link #confirmedNanos} if the tenure has run out; empty while it lasts, even if the store has ended the lease. */
     public OptionalLong expiredSince(long nowNanos) {
         return nowNanos - untilNanos >= 0 ? OptionalLong.of(confirmedNanos) : OptionalLong.empty();
     }

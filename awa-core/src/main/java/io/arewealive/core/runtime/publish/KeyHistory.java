@@ -59,7 +59,7 @@ public final class KeyHistory {
             for (KvChange change : changes) {
                 append(change);
                 isRelevant |= isRelevant(change);
-                isOwn |= change.key().startsWith(KvKeys.OWN);
+                isOwn |= KvKeys.isOwn(change.key());
             }
             signalWaiters();
         } finally {
