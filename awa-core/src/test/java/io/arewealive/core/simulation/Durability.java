@@ -70,7 +70,8 @@ final class Durability {
         if (history.commit == 0 && raft.commit() > 0) {
             began(host, history);
         }
-        if (raft.commit() > history.commit || (isLeader(raft) && raft.commit() > before.commit())) {
+        // In the step of its election, a node may also have learned of an earlier commit.
+if (raft.commit() > history.commit || (isLeader(before) && isLeader(raft) && raft.commit() > before.commit())) {
             committed(host, before, history);
         }
         if (isLeader(raft)) {
