@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.raft;
 
+import java.util.stream.Stream;
 import static io.arewealive.core.consensus.raft.DatabaseVoterTest.head;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -57,7 +58,15 @@ class DatabaseFollowerTest {
         assertEquals(List.of(0L, Long.MAX_VALUE), List.of(follower.matched(), follower.neededIndex()));
     }
 
-    @Test
+    /** A late write would otherwise be applied to a head that it was not made for, also after a restore. */
+@Test void revisionsDoNotRecur() {
+LogHead head = head(5, 4, 2, 3);
+lead(QuorumRule.WHEEL, head);
+
+assertEquals(100, Stream.generate(() -> new LogDraft(replica, head).toWrite(5).head().revision()).limit(100).distinct().count());
+}
+
+@Test
     void commitWaitsHalfASecondAndThenNotUntilTheDatabaseHasCaughtUp() {
         lead(QuorumRule.WHEEL, head(5, 4, 2, 3));
         assertFalse(follower.isReady());

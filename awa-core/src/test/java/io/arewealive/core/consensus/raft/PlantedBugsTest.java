@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that the simulation detects deliberately planted bugs. */
 class PlantedBugsTest {
 
-    private static final int SEEDS = 1_000;
+    private static final int SEEDS = 5_000;
 
     static List<PlantedBug> bugs() {
         return List.of(
