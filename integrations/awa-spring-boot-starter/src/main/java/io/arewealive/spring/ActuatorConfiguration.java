@@ -60,6 +60,7 @@ class ActuatorConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(name = "awaEndpoint")
+        @Conditional(FreeEndpointId.class)
         AwaEndpoint awaEndpoint(Awa awa) {
             return new AwaEndpoint(awa);
         }

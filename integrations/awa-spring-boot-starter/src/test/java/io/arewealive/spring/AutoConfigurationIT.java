@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -178,5 +179,15 @@ class AutoConfigurationIT {
                 .map(Setting::value)
                 .findFirst()
                 .orElse("");
+    }
+
+    @WebEndpoint(id = "awa")
+    static class OwnEndpoint {}
+
+    @Test
+    void endpointOfTheApplicationKeepsItsId() {
+        assertFalse(
+                applications.start(List.of(OwnEndpoint.class), "awa.first=true").containsBean("awaEndpoint"));
+        assertTrue(applications.start(List.of(), "awa.first=true").containsBean("awaEndpoint"));
     }
 }

@@ -20,6 +20,9 @@ public final class LeaseLosses {
     private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(2);
 
+    /** The maximum of {@code awa.lease}. */
+    private static final long MAX_ADVISED_SECONDS = 600;
+
     /** An incident that lasts longer is logged before its length is known. */
     private static final long LOG_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
 
@@ -199,8 +202,9 @@ public final class LeaseLosses {
 
         /** A gap may begin just before a renewal, when the holder can rely on only two thirds of its lease. */
         private static String sufficientLease(long gapNanos) {
-            return "; the gap was " + seconds(gapNanos) + ", so a lease of " + (long) Math.ceil(gapNanos * 1.5e-9)
-                    + " s would have sufficed";
+            long lease = (long) Math.ceil(gapNanos * 1.5e-9);
+            return "; the gap was " + seconds(gapNanos)
+                    + (lease > MAX_ADVISED_SECONDS ? "" : ", so a lease of " + lease + " s would have sufficed");
         }
 
         void log() {

@@ -87,6 +87,18 @@ class LeaseLossesTest {
     }
 
     @Test
+    void advisesNoLeaseThatCannotBeSet() {
+        isAnswered = false;
+        lose();
+        pass(500);
+        isAnswered = true;
+        pass(4);
+
+        assertTrue(
+                losses.problem().orElseThrow().message().endsWith("the gap was 506.0 s"), losses.problem()::toString);
+    }
+
+    @Test
     void outageIsOneIncidentAndAWarningWhenItRecurs() {
         isAnswered = false;
         assertEquals("lost the lease of the leadership inbox: no quorum confirmed the renewal", lose().message());
