@@ -163,7 +163,9 @@ public final class SimDatabase extends SimStorage {
         if (write.isCheck()) {
             return new LogAnswer.Done(LogCodec.passesCheck(rows.values(), write.head()));
         }
-        write.blocks().forEach((key, block) -> blocks.putIfAbsent(key, LogCodec.textOf(block)));
+        write.blocks()
+                .forEach((key, block) -> blocks.putIfAbsent(
+                        key, LogCodec.textOf(block, write.head().log().isCompressed())));
         DiscoveryRow head = LogCodec.rowOf(write.head());
         execute(List.of(RowChange.put(write.expectedRevision(), head)));
         boolean isApplied = head.equals(rows.get(LogCodec.HEAD));

@@ -49,8 +49,11 @@ public final class Protocol {
     /** From this version on, the lease of a leadership can change its duration, and nodes report the settings of their release. */
     public static final int LEASE_CHANGES = 13;
 
+    /** From this version on, a new log in the database is compressed. */
+    public static final int COMPRESSED_LOG = 14;
+
     /** The version of this software. */
-    public static final int VERSION = 13;
+    public static final int VERSION = 14;
 
     private Protocol() {}
 }

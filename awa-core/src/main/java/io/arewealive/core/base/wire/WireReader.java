@@ -69,7 +69,12 @@ public final class WireReader {
 
     /** Reads a copy of at most {@code max} bytes. */
     public Bytes bytes(int max) {
-        int length = length(max);
+        return raw(length(max));
+    }
+
+    /** Reads this many bytes, which have no length before them. */
+    public Bytes raw(int length) {
+        require(length);
         byte[] value = new byte[length];
         System.arraycopy(data, position, value, 0, length);
         position += length;
@@ -148,7 +153,7 @@ public final class WireReader {
     }
 
     private void require(int bytes) {
-        if (remaining() < bytes) {
+        if (bytes < 0 || remaining() < bytes) {
             throw new WireException("truncated: " + bytes + " bytes expected, " + remaining() + " left");
         }
     }

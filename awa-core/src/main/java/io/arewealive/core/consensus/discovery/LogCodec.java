@@ -1,26 +1,45 @@
 package io.arewealive.core.consensus.discovery;
 
+import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.base.wire.Deflate;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
+import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.LogBlock;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.RaftCodec;
 import io.arewealive.core.consensus.raft.StoredLog;
 import io.arewealive.node.NodeId;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
-/** The format of the head and the blocks of the log in the database: Base64 of the binary form and its CRC-32C. */
+/**
+ * The format of the head and the blocks of the log in the database: Base64 of the binary form and its CRC-32C.
+ *
+ * <p>A compressed head ends with what changes most often, and its text is reversed. PostgreSQL omits the unchanged end of a row from its WAL, but not
+ * an unchanged beginning that follows the changed revision.
+ */
 public final class LogCodec {
     /** The key of the row of the head. */
     public static final String HEAD = "log";
 
     private static final int ENTRIES = 1;
     private static final int SNAPSHOT_PART = 2;
+    private static final int COMPRESSED_ENTRIES = 3;
+    private static final int MAX_CONTENT = 64 << 20;
+
+    /** Precedes a compressed head. It is not Base64, so earlier versions refuse the row. */
+    private static final String COMPRESSED = "z";
+
+    /** The commit index and a flag follow a compressed tail. */
+    private static final int AFTER_TAIL = Long.BYTES + 1;
 
     private LogCodec() {}
 
@@ -33,22 +52,36 @@ public final class LogCodec {
         StoredLog log = head.log();
         write(out, log.epoch()).i64(log.snapshot().index()).i32(log.snapshot().bytes());
         write(out, log.snapshot().last()).i64(log.snapshot().firstNeeded());
+        if (log.isCompressed()) {
+            write(out, log.tail().previous())
+                    .i64(log.tail().prevIndex())
+                    .i64(log.tail().prevTerm())
+                    .i64(log.entryBytes())
+                    .raw(log.compressedTail().orElseThrow().array())
+                    .i64(log.commit())
+                    .bool(log.isOpen());
+            return new DiscoveryRow(HEAD, head.revision(), DiscoveryRow.contentOf(COMPRESSED, reversed(seal(out))));
+        }
         write(out, log.tail()).i64(log.entryBytes()).i64(log.commit()).bool(log.isOpen());
         return new DiscoveryRow(HEAD, head.revision(), DiscoveryRow.contentOf(seal(out)));
     }
 
     /** Throws an {@link IllegalArgumentException} if the row is damaged. */
     public static LogHead headOf(DiscoveryRow row) {
-        return row.decode(values -> open(
-                values.next(),
-                in -> new LogHead(
-                        row.revision(),
-                        in.uuid(),
-                        readEpoch(in),
-                        in.i64(),
-                        in.optional(each -> new NodeId(each.uuid())),
-                        in.i64(),
-                        readLog(in))));
+        return row.decode(values -> {
+            String first = values.next();
+            boolean isCompressed = first.equals(COMPRESSED);
+            return open(
+                    isCompressed ? reversed(values.next()) : first,
+                    in -> new LogHead(
+                            row.revision(),
+                            in.uuid(),
+                            readEpoch(in),
+                            in.i64(),
+                            in.optional(each -> new NodeId(each.uuid())),
+                            in.i64(),
+                            readLog(in, isCompressed)));
+        });
     }
 
     /** Returns whether these rows of a cluster pass {@link io.arewealive.core.consensus.raft.LogWrite#checkOf} this head. */
@@ -61,11 +94,15 @@ public final class LogCodec {
                         .equals(head.owner().map(InstanceEntry::keyOf).stream().toList());
     }
 
-    public static String textOf(LogBlock block) {
+    public static String textOf(LogBlock block, boolean compresses) {
         var out = new WireWriter();
         if (block instanceof LogBlock.SnapshotPart part) {
             RaftCodec.writeMeta(write(out.u8(SNAPSHOT_PART), part.previous()), part.meta());
             return seal(out.i32(part.offset()).bytes(part.data()));
+        }
+        if (compresses) {
+            Bytes content = write(new WireWriter(), (LogBlock.Entries) block).toBytes();
+            return seal(out.u8(COMPRESSED_ENTRIES).bytes(Deflate.append(Bytes.EMPTY, Bytes.EMPTY, content)));
         }
         return seal(write(out.u8(ENTRIES), (LogBlock.Entries) block));
     }
@@ -78,6 +115,8 @@ public final class LogCodec {
     private static LogBlock readBlock(WireReader in) {
         return switch (in.u8()) {
             case ENTRIES -> readEntries(in);
+            case COMPRESSED_ENTRIES ->
+                readEntries(new WireReader(Deflate.contentOf(in.bytes(MAX_CONTENT), MAX_CONTENT)));
             case SNAPSHOT_PART ->
                 new LogBlock.SnapshotPart(
                         readKey(in), RaftCodec.readMeta(in), in.i32(), in.bytes(RaftCodec.MAX_PAYLOAD));
@@ -85,14 +124,28 @@ public final class LogCodec {
         };
     }
 
-    private static StoredLog readLog(WireReader in) {
-        return new StoredLog(
-                readEpoch(in),
-                new StoredLog.Snapshot(in.i64(), in.i32(), readKey(in), in.i64()),
-                readEntries(in),
-                in.i64(),
-                in.i64(),
-                in.bool());
+    private static StoredLog readLog(WireReader in, boolean isCompressed) {
+        Epoch epoch = readEpoch(in);
+        var snapshot = new StoredLog.Snapshot(in.i64(), in.i32(), readKey(in), in.i64());
+        if (!isCompressed) {
+            return new StoredLog(epoch, snapshot, readEntries(in), Optional.empty(), in.i64(), in.i64(), in.bool());
+        }
+        LogBlock.Key previous = readKey(in);
+        long prevIndex = in.i64();
+        long prevTerm = in.i64();
+        long entryBytes = in.i64();
+        Bytes stream = in.raw(in.remaining() - AFTER_TAIL);
+        var content = new WireReader(Deflate.contentOf(stream, MAX_CONTENT));
+        List<Entry> entries = new ArrayList<>();
+        while (content.remaining() > 0) {
+            entries.add(RaftCodec.readEntry(content));
+        }
+        var tail = new LogBlock.Entries(previous, prevIndex, prevTerm, entries);
+        return new StoredLog(epoch, snapshot, tail, Optional.of(stream), entryBytes, in.i64(), in.bool());
+    }
+
+    private static String reversed(String text) {
+        return new StringBuilder(text).reverse().toString();
     }
 
     private static LogBlock.Entries readEntries(WireReader in) {

@@ -1,5 +1,8 @@
 package io.arewealive.core.consensus.raft;
 
+import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.base.wire.Deflate;
+import io.arewealive.core.base.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,12 +14,22 @@ final class LogDraft {
     /** In Base64, a head with this many bytes of entries still fits into a page of PostgreSQL without compression. */
     private static final int MAX_TAIL_BYTES = 1_100;
 
+    /** Each instance decompresses the tail whenever it reads the table. */
+    private static final int MAX_TAIL_CONTENT = 32 << 10;
+
+    /** Larger batches are left to the thread that writes blocks. */
+    private static final int MAX_COMPRESSED_BATCH = 4 << 10;
+
+    /** An entry usually resembles one of this many before it. */
+    private static final int RECENT_ENTRIES = 4;
+
     /** Numbers of blocks follow the term, so that they also increase if the head has been lost. */
     private static final int BLOCKS_PER_TERM_BITS = 10;
 
     private final Replica replica;
     private final LogHead head;
     private final long revision;
+    private final boolean compresses;
     private final Map<LogBlock.Key, LogBlock> blocks = new LinkedHashMap<>();
     private long lastBlock;
     private StoredLog log;
@@ -27,6 +40,9 @@ final class LogDraft {
         revision = LogHead.newRevision(replica.random);
         lastBlock = Math.max(head.lastBlock(), replica.term() << BLOCKS_PER_TERM_BITS);
         log = head.log();
+        // A log keeps its format, so that the version that created it can be deployed again.
+        compresses =
+                log.hasContent() ? log.isCompressed() : replica.database.use().mayCompress();
     }
 
     long lastIndex() {
@@ -41,13 +57,19 @@ final class LogDraft {
 
     /** Appends the next batch of the entries of this node. */
     void append() {
+        List<Entry> batch = replica.log.slice(lastIndex() + 1, replica.log.lastIndex(), replica.timing.maxBatchBytes());
         List<Entry> entries = new ArrayList<>(log.tail().entries());
-        entries.addAll(replica.log.slice(lastIndex() + 1, replica.log.lastIndex(), replica.timing.maxBatchBytes()));
+        entries.addAll(batch);
         var tail = new LogBlock.Entries(
                 log.tail().previous(), log.tail().prevIndex(), log.tail().prevTerm(), entries);
         long last = tail.lastIndex();
         long entryBytes = log.entryBytes();
-        if (tail.bytes() > MAX_TAIL_BYTES) {
+        Optional<Bytes> compressed = compresses
+                        && tail.bytes() <= Math.min(MAX_TAIL_CONTENT, log.tail().bytes() + MAX_COMPRESSED_BATCH)
+                ? Optional.of(compressedWith(batch))
+                : Optional.empty();
+        if (compressed.map(bytes -> (long) bytes.length()).orElse(tail.bytes()) > MAX_TAIL_BYTES) {
+            compressed = compresses ? Optional.of(Bytes.EMPTY) : Optional.empty();
             entryBytes += tail.bytes();
             tail = new LogBlock.Entries(add(tail), last, tail.lastTerm(), List.of());
         }
@@ -56,9 +78,27 @@ final class LogDraft {
                 log.epoch(),
                 log.snapshot(),
                 tail,
+                compressed,
                 entryBytes,
                 commit,
                 replica.log.membershipAt(last).isOpen());
+    }
+
+    private Bytes compressedWith(List<Entry> batch) {
+        Bytes stream = log.compressedTail().orElse(Bytes.EMPTY);
+        List<Entry> earlier = log.tail().entries();
+        return batch.isEmpty()
+                ? stream
+                : Deflate.append(
+                        stream,
+                        encode(earlier.subList(Math.max(0, earlier.size() - RECENT_ENTRIES), earlier.size())),
+                        encode(batch));
+    }
+
+    private static Bytes encode(List<Entry> entries) {
+        var out = new WireWriter();
+        entries.forEach(entry -> RaftCodec.writeEntry(out, entry));
+        return out.toBytes();
     }
 
     /** Drops the whole content. The log then ends at this committed entry. */
@@ -68,7 +108,13 @@ final class LogDraft {
 
     void use(StoredLog.Snapshot snapshot) {
         log = new StoredLog(
-                log.epoch(), snapshot, log.tail(), 0, Math.max(log.commit(), snapshot.index()), log.isOpen());
+                log.epoch(),
+                snapshot,
+                log.tail(),
+                log.compressedTail(),
+                0,
+                Math.max(log.commit(), snapshot.index()),
+                log.isOpen());
     }
 
     LogWrite toWrite(long term) {

@@ -108,10 +108,12 @@ public sealed interface RaftInput {
      * @param storesLog whether a leader copies its log there although the quorum does not include the database yet
      * @param mayTakeOver whether this node may lead without being a voter, if the database alone decides
      * @param isAlone whether the table has shown no other instance
+     * @param mayCompress whether all nodes can read a compressed log
      * @param minTerm the lowest term for a campaign, which follows the clock
      */
-    record DatabaseUse(boolean storesLog, boolean mayTakeOver, boolean isAlone, long minTerm) implements RaftInput {
-        static final DatabaseUse NONE = new DatabaseUse(false, false, false, 0);
+    record DatabaseUse(boolean storesLog, boolean mayTakeOver, boolean isAlone, boolean mayCompress, long minTerm)
+            implements RaftInput {
+        static final DatabaseUse NONE = new DatabaseUse(false, false, false, false, 0);
     }
 
     /**

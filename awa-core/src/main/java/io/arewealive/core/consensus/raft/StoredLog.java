@@ -1,14 +1,24 @@
 package io.arewealive.core.consensus.raft;
 
+import io.arewealive.core.base.wire.Bytes;
+import java.util.Optional;
+
 /**
  * Describes the log in the database: a snapshot and the entries after it.
  *
  * @param tail the latest entries, so that most writes need no block
+ * @param compressedTail the same entries as they are stored, if this log is compressed
  * @param entryBytes the size of the blocks of entries since the snapshot was stored
  * @param isOpen see {@link Membership#isOpen}, at the end of this log
  */
 public record StoredLog(
-        Epoch epoch, Snapshot snapshot, LogBlock.Entries tail, long entryBytes, long commit, boolean isOpen) {
+        Epoch epoch,
+        Snapshot snapshot,
+        LogBlock.Entries tail,
+        Optional<Bytes> compressedTail,
+        long entryBytes,
+        long commit,
+        boolean isOpen) {
     /**
      * Describes the snapshot.
      *
@@ -23,9 +33,14 @@ public record StoredLog(
                 epoch,
                 new Snapshot(0, 0, LogBlock.Key.NONE, firstNeeded),
                 LogBlock.Entries.after(index, term),
+                Optional.empty(),
                 0,
                 index,
                 false);
+    }
+
+    public boolean isCompressed() {
+        return compressedTail.isPresent();
     }
 
     public boolean hasContent() {

@@ -142,7 +142,7 @@ public final class DiscoveryTable {
         DiscoveryRow head = LogCodec.rowOf(write.head());
         List<RowChange> changes = List.of(RowChange.put(write.expectedRevision(), head));
         uniqueness.requireKey(connection, changes);
-        blocks.insert(write.blocks());
+        blocks.insert(write);
         return new LogAnswer.Done(
                 apply(connection, changes) || select(connection).contains(head));
     }

@@ -3,6 +3,7 @@ package io.arewealive.core.storage.discovery;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.LogCodec;
 import io.arewealive.core.consensus.raft.LogBlock;
+import io.arewealive.core.consensus.raft.LogWrite;
 import io.arewealive.core.storage.database.LimitedConnection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -29,10 +30,10 @@ record LogBlocks(LimitedConnection connection, String cluster) {
     private static final String BEFORE = " FROM awa_discovery WHERE cluster_name = ? AND entry_key < ?";
 
     /** Inserts the blocks, unless an earlier attempt has. */
-    void insert(Map<LogBlock.Key, LogBlock> blocks) throws SQLException {
+    void insert(LogWrite write) throws SQLException {
         List<DiscoveryRow> rows = new ArrayList<>();
-        blocks.forEach((key, block) -> {
-            String text = LogCodec.textOf(block);
+        write.blocks().forEach((key, block) -> {
+            String text = LogCodec.textOf(block, write.head().log().isCompressed());
             for (int from = 0; from < text.length(); from += ROW_CHARACTERS) {
                 String part = text.substring(from, Math.min(text.length(), from + ROW_CHARACTERS));
                 rows.add(new DiscoveryRow(keyOf(key, from / ROW_CHARACTERS), key.revision(), part));

@@ -40,7 +40,8 @@ class LogCodecTest {
 
     @Test
     void keepsTheFormatOfTheHead() {
-        var log = new StoredLog(Epoch.FIRST, new StoredLog.Snapshot(7, 2, key, 1), entries, 11, 8, true);
+        var log = new StoredLog(
+                Epoch.FIRST, new StoredLog.Snapshot(7, 2, key, 1), entries, Optional.empty(), 11, 8, true);
         var head =
                 new LogHead(12, new UUID(13, 14), Epoch.FIRST.next(new UUID(15, 16)), 17, Optional.of(node), 18, log);
 
@@ -54,13 +55,13 @@ class LogCodecTest {
         var meta = new SnapshotMeta(7, 9, new Membership(voters, voters, QuorumRule.WHEEL, QuorumRule.DATABASE));
         var part = new LogBlock.SnapshotPart(key, meta, 19, data);
 
-        assertEquals(PART, LogCodec.textOf(part));
+        assertEquals(PART, LogCodec.textOf(part, false));
         assertEquals(part, LogCodec.blockOf(PART));
     }
 
     @Test
     void keepsTheFormatOfEntries() {
-        assertEquals(ENTRIES, LogCodec.textOf(entries));
+        assertEquals(ENTRIES, LogCodec.textOf(entries, false));
         assertEquals(entries, LogCodec.blockOf(ENTRIES));
     }
 

@@ -250,7 +250,7 @@ class DatabaseElectionTest {
                         Bytes.EMPTY,
                         List.of(command(2, 2))));
         node.advance(500 * MILLI);
-        node.run(new RaftInput.DatabaseUse(true, true, false, 50));
+        node.run(new RaftInput.DatabaseUse(true, true, false, false, 50));
     }
 
     private void lead(QuorumRule rule, int... voters) {

@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.raft;
 
-import java.util.stream.Stream;
 import static io.arewealive.core.consensus.raft.DatabaseVoterTest.head;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,14 +59,21 @@ class DatabaseFollowerTest {
     }
 
     /** A late write would otherwise be applied to a head that it was not made for, also after a restore. */
-@Test void revisionsDoNotRecur() {
-LogHead head = head(5, 4, 2, 3);
-lead(QuorumRule.WHEEL, head);
+    @Test
+    void revisionsDoNotRecur() {
+        LogHead head = head(5, 4, 2, 3);
+        lead(QuorumRule.WHEEL, head);
 
-assertEquals(100, Stream.generate(() -> new LogDraft(replica, head).toWrite(5).head().revision()).limit(100).distinct().count());
-}
+        assertEquals(
+                100,
+                Stream.generate(() ->
+                                new LogDraft(replica, head).toWrite(5).head().revision())
+                        .limit(100)
+                        .distinct()
+                        .count());
+    }
 
-@Test
+    @Test
     void commitWaitsHalfASecondAndThenNotUntilTheDatabaseHasCaughtUp() {
         lead(QuorumRule.WHEEL, head(5, 4, 2, 3));
         assertFalse(follower.isReady());
@@ -158,7 +165,7 @@ assertEquals(100, Stream.generate(() -> new LogDraft(replica, head).toWrite(5).h
     @Test
     void checkOfTheOnlyInstanceConfirmsNoRound() {
         lead(QuorumRule.DATABASE, head(5, 4, 2, 3));
-        replica.database.use(new RaftInput.DatabaseUse(true, true, true, 0));
+        replica.database.use(new RaftInput.DatabaseUse(true, true, true, false, 0));
         writeAll();
         replica.now += 1_000 * MILLI;
 

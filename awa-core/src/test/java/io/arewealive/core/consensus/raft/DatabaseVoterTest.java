@@ -41,6 +41,7 @@ class DatabaseVoterTest {
                 Epoch.FIRST,
                 new StoredLog.Snapshot(1, 10, new LogBlock.Key(1, 1), 1),
                 LogBlock.Entries.after(lastIndex, lastTerm),
+                Optional.empty(),
                 0,
                 commit,
                 true);
@@ -165,9 +166,9 @@ class DatabaseVoterTest {
         read(head(8, 4, 2, 1));
         assertTrue(voter.nextTerm() > 8);
 
-        voter.use(new RaftInput.DatabaseUse(true, true, false, 9));
+        voter.use(new RaftInput.DatabaseUse(true, true, false, false, 9));
         assertEquals(9, voter.nextTerm());
-        voter.use(new RaftInput.DatabaseUse(true, true, false, 8));
+        voter.use(new RaftInput.DatabaseUse(true, true, false, false, 8));
         assertTrue(voter.nextTerm() > 8);
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine.formation;
 
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.consensus.discovery.LogAnswer;
 import io.arewealive.core.consensus.discovery.LogDownload;
@@ -76,7 +77,15 @@ final class LogTakeover {
                         storesLog,
                         mayTakeOver(),
                         isAlone && view.isCurrent(),
+                        storesLog && mayCompress(),
                         FencingTokens.termAt(context.wallMillis())));
+    }
+
+    /** Only a leader that is about to create the log needs the answer, which takes a pass over all nodes. */
+    private boolean mayCompress() {
+        return !context.raft().database().hasLog()
+                && context.isLeader()
+                && context.versions().incompatibility(Protocol.COMPRESSED_LOG).isEmpty();
     }
 
     private boolean mayTakeOver() {
