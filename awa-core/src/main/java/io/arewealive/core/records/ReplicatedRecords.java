@@ -8,6 +8,7 @@ import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvKeys;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +43,8 @@ public final class ReplicatedRecords {
         history.setOwnKeyListener(() -> listeners.forEach(Runnable::run));
     }
 
-    /** Sets such a callback for the changes of locks. */
-    public void setLockListener(Runnable listener) {
+    /** Sets such a callback for the transactions that change locks or their queues. */
+    public void setLockListener(Consumer<List<KvChange>> listener) {
         history.setLockListener(listener);
     }
 

@@ -44,6 +44,9 @@ public final class KvState implements KvView {
     /** The directory below {@code awa/} with the wall-clock times at which locks end. */
     public static final String LOCK_ENDS = "lock-end/";
 
+    /** The directory below {@code awa/} with the records of the callers that wait for locks. */
+    public static final String LOCK_WAITERS = "lock-waiter/";
+
     /** Maximum size of the keys below {@code awa/}, in bytes. Sufficient for thousands of small records. */
     public static final long MAX_OWN_BYTES = 8 << 20;
 

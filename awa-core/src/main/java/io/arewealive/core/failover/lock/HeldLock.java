@@ -45,8 +45,8 @@ final class HeldLock implements ClusterLock {
     }
 
     /** Requests the lock. It may be used only after this has succeeded; otherwise it is closed. */
-    void acquire(Duration atMost, Duration timeout, Consumer<Outcome> then) {
-        lease.grant(atMost, timeout, outcome -> {
+    void acquire(Duration atMost, List<KvWrite> others, Duration timeout, Consumer<Outcome> then) {
+        lease.grant(atMost, others, timeout, outcome -> {
             if (!answered(requestedNanos, atMost, outcome)) {
                 close();
             }

@@ -11,6 +11,7 @@ import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -60,9 +61,11 @@ final class LockLease {
         return !isInDoubt() && number == 0;
     }
 
-    /** Creates the key if it does not exist. */
-    void grant(Duration time, Duration timeout, Consumer<Outcome> then) {
-        write(List.of(new KvWrite.Grant(time), set(holder)), timeout, then);
+    /** Creates the key if it does not exist, after other writes of the same transaction. */
+    void grant(Duration time, List<KvWrite> others, Duration timeout, Consumer<Outcome> then) {
+        List<KvWrite> writes = new ArrayList<>(others);
+        writes.addAll(List.of(new KvWrite.Grant(time), set(holder)));
+        write(writes, timeout, then);
     }
 
     /** Binds the key to a new lease. */

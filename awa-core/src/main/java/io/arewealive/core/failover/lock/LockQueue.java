@@ -1,6 +1,8 @@
 package io.arewealive.core.failover.lock;
 
 import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.core.records.RecordSnapshot;
@@ -12,6 +14,7 @@ import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The place of one caller among those that wait for a lock: a record with a lease, in the order of revisions. It only provides fairness; the
@@ -19,8 +22,8 @@ import java.util.Optional;
  */
 final class LockQueue implements AutoCloseable {
     /** The node of a waiting caller, by {@code LOCK/TICKET}. */
-    static final RecordType<NodeId> WAITERS =
-            RecordType.in("lock-waiter/", (node, fields) -> fields.put("node", node), fields -> fields.node("node"));
+    static final RecordType<NodeId> WAITERS = RecordType.in(
+            KvState.LOCK_WAITERS, (node, fields) -> fields.put("node", node), fields -> fields.node("node"));
 
     private static final Duration LEASE = Duration.ofSeconds(6);
     private static final Duration RENEWAL = Duration.ofSeconds(2);
@@ -41,6 +44,28 @@ final class LockQueue implements AutoCloseable {
         this.lock = lock;
         this.ticket = lock + "/" + context.snapshot().get().status().viewerId() + "." + request;
         this.lease = new RenewedLease(context.nanos().getAsLong(), MARGINS);
+    }
+
+    /** Returns the lock for which the caller with this key waits. */
+    static Optional<String> lockOf(String key) {
+        return WAITERS.nameIn(key).map(ticket -> ticket.substring(0, Math.max(0, ticket.lastIndexOf('/'))));
+    }
+
+    /** Returns a number that is lower for an earlier place. */
+    long place() {
+        return place.map(Outcome.Done::number).orElse(Long.MAX_VALUE);
+    }
+
+    /** Acquires the lock with a write that also gives this place up. */
+    Outcome leaveWith(Function<List<KvWrite>, Outcome> acquire) {
+        Outcome outcome = acquire.apply(place.stream()
+                .<KvWrite>map(taken -> new KvWrite.Revoke(taken.lease()))
+                .toList());
+        if (place.isPresent() && (outcome.isDone() || outcome.isRefused(Refusal.LEASE_GONE))) {
+            place = Optional.empty();
+            lease = new RenewedLease(context.nanos().getAsLong(), MARGINS);
+        }
+        return outcome;
     }
 
     /** Takes a place, or renews it when that is due. A caller whose place has expired goes to the end. */

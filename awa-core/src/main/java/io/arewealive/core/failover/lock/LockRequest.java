@@ -7,9 +7,12 @@ import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.LockAttempt;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +35,7 @@ public record LockRequest(
     private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
 
     public LockAttempt attempt() {
-        return logged(write(startup.await(LockLease.WRITE_TIMEOUT)));
+        return logged(write(startup.await(LockLease.WRITE_TIMEOUT), Optional.empty()));
     }
 
     /**
@@ -83,7 +86,7 @@ public record LockRequest(
         BooleanSupplier isTurn = () -> appearsAvailable() && queue.isFirst();
         do {
             queue.keepPlace();
-            turns.await(isTurn, Math.min(deadlineNanos - nowNanos(), queue.nanosUntilRenewal()));
+            turns.await(name, queue.place(), isTurn, Math.min(deadlineNanos - nowNanos(), queue.nanosUntilRenewal()));
             requireOpen.run();
         } while (!isTurn.getAsBoolean() && deadlineNanos - nowNanos() > 0);
     }
@@ -91,7 +94,9 @@ public record LockRequest(
     /** Without a quorum the queue is unknown, and the write provides the reason. */
     private LockAttempt writeIfFirst(LockQueue queue) {
         Duration timeout = startup.await(LockLease.WRITE_TIMEOUT);
-        return queue.isFirst() || !context.hasQuorum() ? write(timeout) : new LockAttempt.LockedElsewhere();
+        return queue.isFirst() || !context.hasQuorum()
+                ? write(timeout, Optional.of(queue))
+                : new LockAttempt.LockedElsewhere();
     }
 
     private long nowNanos() {
@@ -103,7 +108,7 @@ public record LockRequest(
     }
 
     /** A lock that this node is still releasing is not held by anyone, so the caller waits for that. */
-    private LockAttempt write(Duration timeout) {
+    private LockAttempt write(Duration timeout, Optional<LockQueue> queue) {
         if (startup.isStarting()) {
             return new LockAttempt.Unavailable(
                     "no quorum: this node has not joined a cluster yet; its status names the cause");
@@ -111,21 +116,26 @@ public record LockRequest(
         long deadlineNanos = nowNanos() + timeout.toNanos();
         CompletableFuture<?> released = releases.of(name);
         boolean wasReleasing = !released.isDone();
-        LockAttempt attempt = writeOnce(timeout);
+        LockAttempt attempt = writeOnce(timeout, queue);
         if (wasReleasing
                 && attempt instanceof LockAttempt.LockedElsewhere
                 && waits.completes(released, deadlineNanos - nowNanos())) {
-            return writeOnce(Duration.ofNanos(Math.max(RETRY_NANOS, deadlineNanos - nowNanos())));
+            return writeOnce(Duration.ofNanos(Math.max(RETRY_NANOS, deadlineNanos - nowNanos())), queue);
         }
         return attempt;
     }
 
-    private LockAttempt writeOnce(Duration timeout) {
+    private LockAttempt writeOnce(Duration timeout, Optional<LockQueue> queue) {
         ClusterStatus status = context.snapshot().get().status();
         var holder = new LockRecords.LockHolder(
                 status.viewerId(), status.viewer(), context.wall().get(), newId.get(), OptionalLong.empty());
         var lock = new HeldLock(context, waits, new LockLease(context, name, holder), releases, atMost);
-        Outcome outcome = waits.outcomeOf(then -> lock.acquire(atMost, timeout, then));
+        Function<List<KvWrite>, Outcome> acquire =
+                others -> waits.outcomeOf(then -> lock.acquire(atMost, others, timeout, then));
+        Outcome outcome = queue.map(place -> place.leaveWith(acquire)).orElseGet(() -> acquire.apply(List.of()));
+        if (queue.isPresent() && outcome.isRefused(Refusal.LEASE_GONE)) {
+            return writeOnce(timeout, Optional.empty()); // its place has expired
+        }
         if (outcome.isDone()) {
             if (lock.renewIfLate(atMost, timeout)) {
                 return new LockAttempt.Acquired(lock);

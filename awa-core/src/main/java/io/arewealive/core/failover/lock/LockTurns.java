@@ -1,13 +1,19 @@
 package io.arewealive.core.failover.lock;
 
+import io.arewealive.kv.KvChange;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 
-/** Wakes each caller that waits for a lock when it is its turn, and no other one. Thread-safe. */
+/** Wakes a caller that waits for a lock when it may be its turn. Thread-safe. */
 final class LockTurns {
-    private record Waiter(BooleanSupplier isTurn, CompletableFuture<Boolean> woken) {}
+    private record Waiter(String lock, long place, BooleanSupplier isTurn, CompletableFuture<Boolean> woken) {}
 
     private final CallerWaits waits;
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
@@ -17,9 +23,13 @@ final class LockTurns {
         this.waits = waits;
     }
 
-    /** Returns when the condition has been true, the time is over, or the node closes. */
-    void await(BooleanSupplier isTurn, long nanos) throws InterruptedException {
-        var waiter = new Waiter(isTurn, new CompletableFuture<>());
+    /**
+     * Returns when the condition may be true, the time is over, or the node closes.
+     *
+     * @param place orders the callers that wait for this lock
+     */
+    void await(String lock, long place, BooleanSupplier isTurn, long nanos) throws InterruptedException {
+        var waiter = new Waiter(lock, place, isTurn, new CompletableFuture<>());
         waiters.add(waiter);
         try {
             wakeIfDue(waiter); // the change may have come before the registration
@@ -32,7 +42,27 @@ final class LockTurns {
         }
     }
 
-    /** Call after each change of the records or of the nodes. */
+    /** Called on the node's loop, which must not read records. Only a deletion can give a caller its turn, and an acquisition takes it away. */
+    void changed(List<KvChange> changes) {
+        if (waiters.isEmpty()) {
+            return;
+        }
+        Set<String> locks = new HashSet<>();
+        for (KvChange change : changes) {
+            Optional<String> lock = LockRecords.LOCKS.nameIn(change.key());
+            if (change.value().isEmpty()) {
+                lock.or(() -> LockQueue.lockOf(change.key())).ifPresent(locks::add);
+            } else {
+                lock.ifPresent(locks::remove);
+            }
+        }
+        locks.forEach(lock -> waiters.stream()
+                .filter(waiter -> waiter.lock().equals(lock))
+                .min(Comparator.comparingLong(Waiter::place))
+                .ifPresent(waiter -> waiter.woken().complete(true)));
+    }
+
+    /** Call after each other change of the records or of the nodes. */
     void update() {
         waiters.forEach(this::wakeIfDue);
     }

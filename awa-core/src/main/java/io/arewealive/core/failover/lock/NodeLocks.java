@@ -42,11 +42,7 @@ public final class NodeLocks {
             node.store().submit(earlier, command, timeout, then.andThen(outcome -> written()));
         });
         this.releases = new LockReleases(context, wake);
-        node.records().setLockListener(() -> {
-            if (hasWaiters()) {
-                wake.run();
-            }
-        });
+        node.records().setLockListener(turns::changed);
     }
 
     private void written() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ public final class KeyHistory {
     private int waiting;
     private boolean closed;
     private volatile Runnable ownKeyListener = () -> {};
-    private volatile Runnable lockListener = () -> {};
+    private volatile Consumer<List<KvChange>> lockListener = changes -> {};
 
     /**
      * Sets a callback for changes of AWA's own keys other than locks, to which no rule reacts. It is also called after many other changes, so that
@@ -46,7 +47,7 @@ public final class KeyHistory {
     }
 
     /** Sets a callback for the remaining changes of AWA's own keys, which are those of locks. */
-    public void setLockListener(Runnable call) {
+    public void setLockListener(Consumer<List<KvChange>> call) {
         lockListener = call;
     }
 
@@ -68,7 +69,7 @@ public final class KeyHistory {
         if (isRelevant) {
             ownKeyListener.run();
         } else if (isOwn) {
-            lockListener.run();
+            lockListener.accept(changes);
         }
     }
 
@@ -82,7 +83,8 @@ public final class KeyHistory {
         return change.revision() % (MAX_CHANGES / 4) == 0
                 || (KvKeys.isOwn(key)
                         && !key.startsWith(KvKeys.OWN + KvState.LOCKS)
-                        && !key.startsWith(KvKeys.OWN + KvState.LOCK_ENDS));
+                        && !key.startsWith(KvKeys.OWN + KvState.LOCK_ENDS)
+                        && !key.startsWith(KvKeys.OWN + KvState.LOCK_WAITERS));
     }
 
     private void append(KvChange change) {

@@ -398,6 +398,7 @@ class NodeLocksTest {
         assertEquals(7_000, millis());
         assertEquals(Optional.empty(), store.term(2));
         assertEquals(0, sleeps);
+        assertEquals(8, timeouts.size(), "one write takes the lock and gives the place up");
         assertFalse(locks.hasWaiters());
     }
 
@@ -411,6 +412,29 @@ class NodeLocksTest {
         assertInstanceOf(LockAttempt.LockedElsewhere.class, await());
 
         assertEquals(List.of(10_000L, 4L), List.of(millis(), store.totals().lastLease()));
+    }
+
+    @Test
+    void callerWhosePlaceExpiresDuringItsAttemptGetsTheLock() throws InterruptedException {
+        ClusterLock lock = attempt(HOUR).orElseThrow();
+        script.put(1_000L, () -> {
+            lock.close();
+            duringWrite = () -> write(new KvWrite.Revoke(2));
+        });
+
+        assertTrue(await().acquired().isPresent());
+
+        assertEquals(List.of(1_000L, 0), List.of(millis(), sleeps));
+    }
+
+    @Test
+    void callerIsWokenWhenAnEarlierOneGivesUp() throws InterruptedException {
+        queueElsewhere();
+        script.put(500L, () -> write(new KvWrite.Revoke(1)));
+
+        assertTrue(await().acquired().isPresent());
+
+        assertEquals(500, millis());
     }
 
     @Test
