@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Builds the next write to the database. Without further calls, it only takes the vote of a term. */
 final class LogDraft {
     /** In Base64, a head with this many bytes of entries still fits into a page of PostgreSQL without compression. */
-    private static final int MAX_TAIL_BYTES = 1_100;
+    private static final int MAX_TAIL_BYTES = 1_200;
 
     /** Each instance decompresses the tail whenever it reads the table. */
     private static final int MAX_TAIL_CONTENT = 32 << 10;
@@ -21,7 +21,7 @@ final class LogDraft {
     private static final int MAX_COMPRESSED_BATCH = 4 << 10;
 
     /** An entry usually resembles one of this many before it. */
-    private static final int RECENT_ENTRIES = 4;
+    private static final int RECENT_ENTRIES = 12;
 
     /** Numbers of blocks follow the term, so that they also increase if the head has been lost. */
     private static final int BLOCKS_PER_TERM_BITS = 10;

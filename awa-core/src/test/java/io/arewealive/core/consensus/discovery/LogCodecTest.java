@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The texts are those that protocol 12 stores. All later versions must read them. */
+/** The texts are those that protocols 12 and 14 store. All later versions must read them. */
 class LogCodecTest {
     private static final String HEAD =
             "1 AAAAAAAAAA0AAAAAAAAADgAAAAAAAAACAAAAAAAAAA8AAAAAAAAAEAAAAAAAAAARAQAAAAAAAAABAAAAAAAAAAIAAAAAAA"
@@ -31,6 +31,11 @@ class LogCodecTest {
                     + "AgAAAAAAAAABAAAAAAAAAAL//////////wAAAAAAAAABAAAAEwAAAAIFBoUE+gQ=";
     private static final String ENTRIES =
             "AQAAAAAAAAADAAAAAAAAAAQAAAAAAAAACAAAAAAAAAAJAAAAAQAAAAAAAAAJAAAAAAAAAAoBAAAAAgUGNCqGnQ==";
+
+    private static final String COMPRESSED_HEAD =
+            "1 z =QLO4ZUAIAAAAAAAAAw//DAAAAQ2YhJJIUMwFjgTDAAYitAAAAAAAAAAJAAAAAAAAAACAAAAAAAAAQAAAAAAAAAADAAA"
+                    + "AAAAAAQAAAAAAAAAAQAAAAAAAAAADAAAAAAAAAgAAAAAHAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAABAAAAAAAAAgEAAAAAAAA"
+                    + "AIAAAAAAAAAABAAAAAAAAAQARAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAABAAAAAAAAAgDAAAAAAAAA0AAAAAAAAAA";
 
     private final NodeId node = new NodeId(new UUID(1, 2));
     private final LogBlock.Key key = new LogBlock.Key(3, 4);
@@ -63,6 +68,23 @@ class LogCodecTest {
     void keepsTheFormatOfEntries() {
         assertEquals(ENTRIES, LogCodec.textOf(entries, false));
         assertEquals(entries, LogCodec.blockOf(ENTRIES));
+    }
+
+    @Test
+    void readsTheCompressedFormat() {
+        LogHead head = LogCodec.headOf(new DiscoveryRow("log", 12, COMPRESSED_HEAD));
+
+        var log = new StoredLog(
+                Epoch.FIRST,
+                new StoredLog.Snapshot(7, 2, key, 1),
+                entries,
+                head.log().compressedTail(),
+                11,
+                8,
+                true);
+        assertEquals(new LogHead(12, new UUID(13, 14), Epoch.FIRST, 17, Optional.of(node), 18, log), head);
+        assertEquals(COMPRESSED_HEAD, LogCodec.rowOf(head).content());
+        assertEquals(entries, LogCodec.blockOf("AwAAAB9iYAADZgjFwAKlOaA0JxAzIrFBgAskwMTKBgAAAP//W7MLOQ=="));
     }
 
     @Test

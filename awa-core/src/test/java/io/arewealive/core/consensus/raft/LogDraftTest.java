@@ -81,7 +81,7 @@ class LogDraftTest {
             inBlocks.addAll(((LogBlock.Entries) LogCodec.blockOf(LogCodec.textOf(block, true))).entries());
         }
         DiscoveryRow row = LogCodec.rowOf(write.head());
-        assertTrue(row.content().length() < 1_800, "PostgreSQL would compress the row");
+        assertTrue(row.content().length() < 1_900, "PostgreSQL would compress the row");
         assertEquals(write.head(), LogCodec.headOf(row));
         return write.head();
     }

@@ -132,7 +132,8 @@ public final class NodePresence implements MachinePart {
         if (departedNodes.received(in.from(), in.incarnation())) {
             reportLostNodes();
         }
-        if (!context.member().isCaughtUp() || (!context.raft().quorum() && (isUnlisted(in.from()) || !context.isInTable()))) {
+        if (!context.member().isCaughtUp()
+                || (!context.raft().quorum() && (isUnlisted(in.from()) || !context.isInTable()))) {
             addContacts(List.of(in.from()));
         }
         boolean proof = in.message() instanceof Message.PingReply;
@@ -376,7 +377,9 @@ public final class NodePresence implements MachinePart {
             online.addAll(sourcesWithoutTable());
         }
         // The voters may be outdated, too, and a node without a row has no neighbours that would be monitored.
-        contacts.stream().filter(node -> isUnlisted(node) || (!context.isInTable() && isHealthy(node))).forEach(online::add);
+        contacts.stream()
+                .filter(node -> isUnlisted(node) || (!context.isInTable() && isHealthy(node)))
+                .forEach(online::add);
 
         if (context.member().inCluster()) {
             context.outbox().toRaft(new RaftInput.Reachable(List.copyOf(online)));
