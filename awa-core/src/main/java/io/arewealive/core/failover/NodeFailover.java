@@ -37,6 +37,7 @@ import io.arewealive.internal.WorkNames;
 import io.arewealive.part.Registration;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
@@ -78,6 +79,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     // used by that thread only
     private final LeadershipRules elections;
     private final ScheduleRules schedules;
+    private List<Object> recipientsBasis = List.of();
 
     /** @param timing returns the duration of leases according to the settings of the cluster */
     public NodeFailover(
@@ -299,6 +301,11 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
 
     private void updateRecipients(CrashNotifier guard) {
         NodeSnapshot node = context.snapshot().get();
+        List<Object> basis = List.of(node.status().nodes(), leaderships.leadershipStates(), schedules.isDone());
+        if (basis.equals(recipientsBasis)) {
+            return;
+        }
+        recipientsBasis = basis;
         guard.setRecipients(
                 schedules.isDone()
                         ? Successors.of(node, leaderships.leadershipStates())

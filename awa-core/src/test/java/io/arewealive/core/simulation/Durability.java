@@ -71,7 +71,7 @@ final class Durability {
             began(host, history);
         }
         // In the step of its election, a node may also have learned of an earlier commit.
-if (raft.commit() > history.commit || (isLeader(before) && isLeader(raft) && raft.commit() > before.commit())) {
+        if (raft.commit() > history.commit || (isLeader(before) && isLeader(raft) && raft.commit() > before.commit())) {
             committed(host, before, history);
         }
         if (isLeader(raft)) {

@@ -3,8 +3,9 @@ package io.arewealive.core.failover.context;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
 import java.time.Instant;
-import java.util.stream.DoubleStream;
+import java.util.Arrays;
 
 /**
  * The median of the clocks of this node and the online ones that it monitors, so that a single wrong clock does not start jobs. Of an even number
@@ -29,17 +30,18 @@ public final class MajorityClock {
     }
 
     private static long offsetMillis(ClusterStatus status, long ownJumpMillis) {
-        double[] offsets = DoubleStream.concat(
-                        DoubleStream.of(0),
-                        status.nodes().stream()
-                                .filter(node -> node.state() == NodeState.ONLINE
-                                        && !node.id().equals(status.viewerId()))
-                                .filter(node -> node.reportedBy().isEmpty())
-                                .flatMapToDouble(node -> node.clockOffsetMillis().stream())
-                                .map(offset -> offset - ownJumpMillis))
-                .sorted()
-                .toArray();
-        long middle = Math.round(offsets[(offsets.length - 1) / 2]);
+        double[] offsets = new double[status.nodes().size() + 1];
+        int count = 1; // this node
+        for (NodeStatus node : status.nodes()) {
+            if (node.state() == NodeState.ONLINE
+                    && !node.id().equals(status.viewerId())
+                    && node.reportedBy().isEmpty()
+                    && node.clockOffsetMillis().isPresent()) {
+                offsets[count++] = node.clockOffsetMillis().getAsDouble() - ownJumpMillis;
+            }
+        }
+        Arrays.sort(offsets, 0, count);
+        long middle = Math.round(offsets[(count - 1) / 2]);
         return Math.abs(middle) < TOLERANCE_MILLIS ? 0 : middle;
     }
 }

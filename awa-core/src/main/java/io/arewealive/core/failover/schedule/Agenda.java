@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Determines which jobs the rules must evaluate, so that a run costs the same however many other jobs there are. */
@@ -27,6 +28,7 @@ final class Agenda {
     private Optional<JobSnapshot> last = Optional.empty();
     private Instant lastWall = Instant.MIN;
     private boolean areAllDue;
+    private OptionalLong burstNanos = OptionalLong.empty();
 
     /** Requests the evaluation of a job whose state on this node has changed. */
     void add(String job) {
@@ -65,9 +67,14 @@ final class Agenda {
         wallClock.addDue(wall, due);
         List<String> written = last.map(before -> snapshot.entries().differences(before.entries()))
                 .orElse(List.of());
+        if (written.size() >= BURST) {
+            burstNanos = OptionalLong.of(nowNanos);
+        }
+        // With a limit on the runs, most of a burst arrives in small portions.
+        boolean isBurst = burstNanos.isPresent() && nowNanos - burstNanos.getAsLong() < BURST_DELAY_NANOS;
         for (String name : written) {
             ScheduledJob job = local.get(name);
-            if (written.size() < BURST || (job != null && (job.claim.isPresent() || job.localRun.isPresent()))) {
+            if (!isBurst || (job != null && (job.claim.isPresent() || job.localRun.isPresent()))) {
                 due.add(name);
             } else {
                 addAt(name, nowNanos + BURST_DELAY_NANOS);
