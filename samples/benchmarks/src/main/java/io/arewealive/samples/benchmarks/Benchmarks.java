@@ -5,6 +5,7 @@ import io.arewealive.samples.benchmarks.coordination.JobBenchmark;
 import io.arewealive.samples.benchmarks.coordination.LeaderTaskBenchmark;
 import io.arewealive.samples.benchmarks.coordination.LockBenchmark;
 import io.arewealive.samples.benchmarks.failure.CpuContentionBenchmark;
+import io.arewealive.samples.benchmarks.failure.EqualLeasesBenchmark;
 import io.arewealive.samples.benchmarks.failure.FailureDetectionBenchmark;
 import io.arewealive.samples.benchmarks.failure.LeaderFailoverBenchmark;
 import io.arewealive.samples.benchmarks.failure.NetworkPartitionBenchmark;
@@ -137,6 +138,7 @@ public final class Benchmarks {
             case KV -> new KeyValueBenchmark(context)::measure;
             case LEAD -> new LeaderFailoverBenchmark(context)::measureCrashes;
             case STALL -> new LeaderFailoverBenchmark(context)::measureStalls;
+            case LEASES -> new EqualLeasesBenchmark(context)::measure;
             case SERVICES -> new ServiceMonitoringBenchmark(context)::measure;
             case CHECKS -> new ClusterCheckBenchmark(context)::measure;
             case BUSY -> new CpuContentionBenchmark(context)::measure;

@@ -13,7 +13,7 @@ import java.time.Duration;
  * A service that embeds a node and competes for a leadership; see {@link LeaderCandidates}.
  *
  * <p>Arguments: name, host, port, profile, data directory, directory of the TLS keys or {@code -}, and the addresses of all nodes,
- * separated by commas. Exits when stdin is closed.
+ * separated by commas. A lease may follow. Exits when stdin is closed.
  */
 public final class AwaCandidate {
 
@@ -33,6 +33,9 @@ public final class AwaCandidate {
                 .bootstrap(args[6].split(",", -1));
         if (!args[5].equals("-")) {
             builder.keys(Path.of(args[5]));
+        }
+        if (args.length > 7) {
+            builder.set("awa.lease", args[7]);
         }
         try (Awa awa = builder.start()) {
             awa.failover().leadership("acting").whileLeader(token -> {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Starts three services with an embedded node each, on loopback or in separate network namespaces. */
 public final class AwaCandidateLauncher implements LeaderCandidates.Launcher {
@@ -16,6 +17,7 @@ public final class AwaCandidateLauncher implements LeaderCandidates.Launcher {
 
     private final BenchmarkContext context;
     private final String profile;
+    private Optional<String> lease = Optional.empty();
     private final List<Candidate> candidates = new ArrayList<>();
 
     private AwaCandidateLauncher(BenchmarkContext context, String profile) {
@@ -28,6 +30,13 @@ public final class AwaCandidateLauncher implements LeaderCandidates.Launcher {
         for (int i = 0; i < LeaderCandidates.SIZE; i++) {
             launcher.add(List.of(), "127.0.0.1");
         }
+        return launcher;
+    }
+
+    /** Returns a launcher on loopback that changes nothing but the lease. */
+    public static AwaCandidateLauncher withLease(BenchmarkContext context, int seconds) throws IOException {
+        var launcher = onLoopback(context, "default");
+        launcher.lease = Optional.of(seconds + "s");
         return launcher;
     }
 
@@ -50,12 +59,14 @@ public final class AwaCandidateLauncher implements LeaderCandidates.Launcher {
         List<String> command = new ArrayList<>(candidate.commandPrefix());
         command.addAll(
                 JavaPeerCluster.javaCommand(System.getProperty("java.class.path"), AwaCandidate.class.getName()));
+
         command.addAll(List.of("web-" + (i + 1), candidate.host(), Integer.toString(candidate.port()), profile));
         command.add(candidate.directory().toString());
         command.add(context.keys().directory().map(Path::toString).orElse("-"));
         command.add(String.join(
                 ",",
                 candidates.stream().map(each -> each.host() + ":" + each.port()).toList()));
+        lease.ifPresent(command::add);
         return RecordedProcess.start("web-" + (i + 1), candidate.directory(), command);
     }
 }

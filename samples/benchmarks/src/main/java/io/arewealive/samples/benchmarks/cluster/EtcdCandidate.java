@@ -9,29 +9,30 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * An etcd client that campaigns in an election, as {@code etcdctl elect} does, with the shortest possible lease; see
+ * An etcd client that campaigns in an election, as {@code etcdctl elect} does; see
  * {@link LeaderCandidates}.
  *
- * <p>Argument: the client port of its etcd member. Exits when stdin is closed.
+ * <p>Arguments: the client port of its etcd member, and the requested lease in seconds. Exits when stdin is closed.
  */
 public final class EtcdCandidate {
 
     private static final String ELECTION = "acting";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration CAMPAIGN_TIMEOUT = Duration.ofHours(1);
-    private static final int RENEW_INTERVAL_MILLIS = 300;
 
     private final EtcdClient client = new EtcdClient();
     private final int port;
+    private final int leaseSeconds;
     private volatile String lease = "";
 
-    private EtcdCandidate(int port) {
+    private EtcdCandidate(int port, int leaseSeconds) {
+        this.leaseSeconds = leaseSeconds;
         this.port = port;
     }
 
     /** Runs the client until stdin is closed. */
     public static void main(String... args) throws IOException, InterruptedException {
-        var candidate = new EtcdCandidate(Integer.parseInt(args[0]));
+        var candidate = new EtcdCandidate(Integer.parseInt(args[0]), Integer.parseInt(args[1]));
         start("renewals", candidate::renewLease);
         start("campaign", candidate::campaign);
         candidate.awaitAllCandidates();
@@ -58,7 +59,7 @@ public final class EtcdCandidate {
 
     private void campaign() throws IOException, InterruptedException {
         while (true) {
-            lease = field(post("/v3/lease/grant", "{\"TTL\":\"1\"}", REQUEST_TIMEOUT), "ID");
+            lease = field(post("/v3/lease/grant", "{\"TTL\":\"" + leaseSeconds + "\"}", REQUEST_TIMEOUT), "ID");
             post(
                     "/v3/election/campaign",
                     "{\"name\":\"" + base64(ELECTION) + "\",\"lease\":\"" + lease + "\",\"value\":\"" + base64("me")
@@ -72,7 +73,7 @@ public final class EtcdCandidate {
 
     private void renewLease() throws IOException, InterruptedException {
         while (true) {
-            Thread.sleep(RENEW_INTERVAL_MILLIS);
+            Thread.sleep(leaseSeconds * 1_000L / 3); // like the client of etcd
             String current = lease;
             if (!current.isEmpty()
                     && field(post("/v3/lease/keepalive", "{\"ID\":\"" + current + "\"}", REQUEST_TIMEOUT), "TTL")

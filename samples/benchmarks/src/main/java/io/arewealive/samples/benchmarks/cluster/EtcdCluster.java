@@ -122,6 +122,16 @@ public final class EtcdCluster implements AutoCloseable {
         return client.get(member.clientPort(), "/health").contains("\"true\"");
     }
 
+    /** Returns a launcher of services that each use one member. */
+    public LeaderCandidates.Launcher candidates(int leaseSeconds) {
+        return i -> {
+            List<String> command =
+                    JavaPeerCluster.javaCommand(System.getProperty("java.class.path"), EtcdCandidate.class.getName());
+            command.addAll(List.of(Integer.toString(members.get(i).clientPort()), Integer.toString(leaseSeconds)));
+            return RecordedProcess.start("web-" + (i + 1), directory, command);
+        };
+    }
+
     public List<Member> members() {
         return members;
     }
@@ -190,8 +200,8 @@ public final class EtcdCluster implements AutoCloseable {
         }
     }
 
-    /** Measures the time from the start of an additional member until it has all data, in milliseconds. Removes the member afterwards. */
-    public double measureJoin(int round) throws IOException, InterruptedException {
+    /** Measures the time from the start of an additional member until it has all data. Removes the member afterwards. */
+    public JoinTime measureJoin(int round) throws IOException, InterruptedException {
         String last = base64("last-" + round);
         Member leader = leader();
         long revision = Long.parseLong(
@@ -211,7 +221,10 @@ public final class EtcdCluster implements AutoCloseable {
         try {
             long end =
                     Wait.until("a new member with all keys", POLL_INTERVAL, () -> isCaughtUp(joining, last, revision));
-            return Wait.millis(joining.process().startNanos(), end);
+            long begin = joining.process().startNanos();
+            long connected = joining.process()
+                    .await("a connection", begin, line -> line.contains("established TCP streaming connection"));
+            return new JoinTime(Wait.millis(begin, end), Wait.millis(connected, end));
         } finally {
             String id = field(added.substring(added.indexOf("\"member\"")), "ID");
             Wait.until("the removal of the new member", Duration.ofMillis(200), () -> {

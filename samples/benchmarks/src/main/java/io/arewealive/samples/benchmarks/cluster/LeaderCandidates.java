@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Three processes that compete for the same leadership. The leader repeatedly prints {@code ACTS} with the time of the monotonic clock,
@@ -72,6 +75,32 @@ public final class LeaderCandidates implements AutoCloseable {
                         .map(LeaderCandidates::timestamp)
                         .filter(nanos -> nanos - since >= 0)
                         .min(Comparator.naturalOrder()));
+    }
+
+    /** Returns how often another process has acted than just before. */
+    public int takeoversSince(long since) {
+        List<RecordedProcess> actors = List.copyOf(actsSince(since).values());
+        return (int) IntStream.range(1, actors.size())
+                .filter(i -> !actors.get(i).equals(actors.get(i - 1)))
+                .count();
+    }
+
+    /** Returns the longest time until now in which no process has acted. */
+    public double longestPauseMillis(long since) {
+        long previous = since;
+        double longest = 0;
+        for (long nanos : actsSince(since).keySet()) {
+            longest = Math.max(longest, Wait.millis(previous, nanos));
+            previous = nanos;
+        }
+        return Math.max(longest, Wait.millis(previous, System.nanoTime()));
+    }
+
+    private SortedMap<Long, RecordedProcess> actsSince(long since) {
+        SortedMap<Long, RecordedProcess> acts = new TreeMap<>();
+        processes.forEach(
+                process -> process.linesSince(ACTS, since).forEach(line -> acts.put(timestamp(line), process)));
+        return acts;
     }
 
     private static long timestamp(String line) {

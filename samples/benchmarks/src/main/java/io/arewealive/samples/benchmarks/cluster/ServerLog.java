@@ -22,6 +22,7 @@ public final class ServerLog {
     private final Path file;
     private final Map<String, Change> latest = new HashMap<>();
     private long position;
+    private Optional<Instant> joined = Optional.empty();
     private String leader = "";
     private int losses;
     private boolean isSlowedDown;
@@ -56,6 +57,9 @@ public final class ServerLog {
         if (line.contains("failure detection is ")) {
             isSlowedDown = line.contains("slowed down");
         }
+        if (line.contains(" joined cluster=")) {
+            joined = Optional.of(Instant.parse(line.substring(0, line.indexOf(' '))));
+        }
         Matcher elected = LEADER.matcher(line);
         if (elected.matches()) {
             leader = elected.group(1);
@@ -67,6 +71,11 @@ public final class ServerLog {
         return Optional.ofNullable(latest.get(node))
                 .filter(change -> change.state().equals(state))
                 .map(Change::time);
+    }
+
+    /** Returns when a cluster has admitted the server. */
+    public Optional<Instant> joined() {
+        return joined;
     }
 
     /** Returns the name of the last Raft leader. */

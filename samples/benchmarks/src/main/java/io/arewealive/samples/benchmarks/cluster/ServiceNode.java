@@ -42,6 +42,7 @@ public final class ServiceNode {
                 .cluster(args[0])
                 .name(args[1])
                 .set("awa.profile", args[2])
+                .set("awa.jobs.max-running", Integer.toString(JobRuns.THREADS))
                 .host("127.0.0.1")
                 .port(Integer.parseInt(args[3]));
         if (!args[4].equals("-")) {

@@ -73,12 +73,14 @@ public final class ZooKeeperCluster implements LeaderCandidates.Launcher, AutoCl
     /** Starts a service that knows the addresses of all servers. */
     @Override
     public RecordedProcess start(int i) throws IOException {
+        return start(i, 2 * timing.tickMillis);
+    }
+
+    /** The same with a session of two to twenty ticks. */
+    public RecordedProcess start(int i, int sessionMillis) throws IOException {
 
         return start(
-                "web-" + (i + 1),
-                "CuratorCandidate",
-                String.join(",", addresses()),
-                Integer.toString(2 * timing.tickMillis));
+                "web-" + (i + 1), "CuratorCandidate", String.join(",", addresses()), Integer.toString(sessionMillis));
     }
 
     public List<String> addresses() {

@@ -3,6 +3,7 @@ package io.arewealive.samples.benchmarks.coordination;
 import io.arewealive.samples.benchmarks.cluster.ServiceCluster;
 import io.arewealive.samples.benchmarks.cluster.ZooKeeperCluster;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.WarmUp;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import io.arewealive.samples.benchmarks.report.Rounds;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.List;
 /** Measures the handovers of one lock for which eight threads in three processes wait. Each client of Curator uses another server. */
 public final class ContendedLockBenchmark {
     private static final List<Integer> THREADS = List.of(3, 3, 2);
-    private static final Duration WARM_UP = Duration.ofSeconds(40);
     private static final Duration ROUND = Duration.ofSeconds(2);
 
     private final BenchmarkContext context;
@@ -41,8 +41,8 @@ public final class ContendedLockBenchmark {
         });
     }
 
-    private Rounds measureRounds(ServiceCluster cluster) throws IOException {
-        rate(cluster, WARM_UP);
+    private Rounds measureRounds(ServiceCluster cluster) throws IOException, InterruptedException {
+        WarmUp.run(time -> rate(cluster, time));
         var rounds = new Rounds();
         for (int round = 0; round < context.rounds(); round++) {
             rounds.add(MeasurementNames.LOCK_HANDOVERS, "a second", rate(cluster, ROUND));

@@ -4,6 +4,7 @@ import io.arewealive.samples.benchmarks.cluster.ServiceCluster;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.CpuUsage;
 import io.arewealive.samples.benchmarks.harness.Wait;
+import io.arewealive.samples.benchmarks.harness.WarmUp;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import io.arewealive.samples.benchmarks.report.Rounds;
 import io.arewealive.samples.benchmarks.workload.JobRuns;
@@ -20,10 +21,10 @@ import java.util.stream.Stream;
  */
 public final class JobBenchmark {
 
-    private record Load(String prefix, int jobs, Duration period, int warmUpRounds) {}
+    private record Load(String prefix, int jobs, Duration period) {}
 
-    private static final Load THOUSAND = new Load(MeasurementNames.JOBS_1_000, 1_000, Duration.ofSeconds(5), 12);
-    private static final Load TEN_THOUSAND = new Load(MeasurementNames.JOBS_10_000, 10_000, Duration.ofSeconds(30), 2);
+    private static final Load THOUSAND = new Load(MeasurementNames.JOBS_1_000, 1_000, Duration.ofSeconds(2));
+    private static final Load TEN_THOUSAND = new Load(MeasurementNames.JOBS_10_000, 10_000, Duration.ofSeconds(15));
 
     /** The CPU time is read this long before a due time, so that reading it delays no job. */
     private static final Duration MARGIN = Duration.ofMillis(500);
@@ -35,18 +36,18 @@ public final class JobBenchmark {
     }
 
     public void measure() throws InterruptedException {
-        measureAwa(THOUSAND);
+        measureAwa();
         measurePeer("db-scheduler tuned", "DbSchedulerPeer");
         measurePeer("Quartz tuned", "QuartzPeer");
-        measureAwa(TEN_THOUSAND);
     }
 
-    private void measureAwa(Load load) throws InterruptedException {
+    private void measureAwa() throws InterruptedException {
         for (String profile : context.profiles()) {
-            context.attempt(load.prefix() + "profile " + profile, () -> {
+            context.attempt("jobs with the profile " + profile, () -> {
                 try (var cluster = new ServiceCluster(context)) {
                     cluster.startWithDatabase(profile);
-                    measureRounds(cluster, load).report(context.report(), profile);
+                    measureRounds(cluster, THOUSAND).report(context.report(), profile);
+                    measureRounds(cluster, TEN_THOUSAND).report(context.report(), profile);
                 }
             });
         }
@@ -63,8 +64,11 @@ public final class JobBenchmark {
 
     private Rounds measureRounds(ServiceCluster cluster, Load load) throws IOException, InterruptedException {
         cluster.executeOnAll("schedule " + load.jobs() + " " + load.period());
+        if (load.equals(THOUSAND)) {
+            WarmUp.run(time -> Thread.sleep(time.toMillis()));
+        }
         Instant first =
-                JobRuns.nextDue(Instant.now(), load.period()).plus(load.period().multipliedBy(load.warmUpRounds()));
+                JobRuns.nextDue(Instant.now(), load.period()).plus(load.period().multipliedBy(2));
         List<Instant> dueTimes = Stream.iterate(first, due -> due.plus(load.period()))
                 .limit(context.rounds())
                 .toList();

@@ -1,7 +1,6 @@
 package io.arewealive.samples.benchmarks.failure;
 
 import io.arewealive.samples.benchmarks.cluster.AwaCandidateLauncher;
-import io.arewealive.samples.benchmarks.cluster.EtcdCandidate;
 import io.arewealive.samples.benchmarks.cluster.EtcdCluster;
 import io.arewealive.samples.benchmarks.cluster.JavaPeerCluster;
 import io.arewealive.samples.benchmarks.cluster.LeaderCandidates;
@@ -14,7 +13,9 @@ import io.arewealive.samples.benchmarks.harness.Wait;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Measures the time from a fault of the leader among three services until another service acts as the leader. The leader is killed, stopped
@@ -46,9 +47,7 @@ public final class LeaderFailoverBenchmark {
                 MeasurementNames.CONTAINER_CRASH_FAILOVER,
                 reducedRounds(),
                 (i, process) -> process.killWithDescendants()));
-        context.measurePeer("etcd", () -> measureEtcd(EtcdCluster.Timing.DEFAULT, shortCrash));
-        context.measurePeer("ZooKeeper", () -> measureZooKeeper(ZooKeeperCluster.Timing.DEFAULT, shortCrash));
-        context.measurePeer("Hazelcast", () -> measureHazelcast(JavaPeerCluster.HAZELCAST_LOCK, shortCrash));
+        measureDefaultPeers(shortCrash);
         measureTunedPeers(crash);
     }
 
@@ -57,6 +56,8 @@ public final class LeaderFailoverBenchmark {
                 MeasurementNames.SERVICE_HANG_FAILOVER, reducedRounds(), (i, process) -> process.signal("STOP"));
         measureAwa(hang);
         measureIsolation();
+        // Hazelcast waits a minute by default.
+        measureDefaultPeers(scenario(hang.name(), Math.max(1, context.rounds() / 3), hang.fault()));
         measureTunedPeers(hang);
     }
 
@@ -69,8 +70,13 @@ public final class LeaderFailoverBenchmark {
         return new Scenario(name, rounds, fault, (i, process) -> {});
     }
 
+    /** Tuned peers always have the tuned profile beside them. */
     private void measureAwa(Scenario scenario) throws IOException, InterruptedException {
-        for (String profile : context.profiles()) {
+        Set<String> profiles = new LinkedHashSet<>(context.profiles());
+        if (context.measuresPeers()) {
+            profiles.add("fast");
+        }
+        for (String profile : profiles) {
             context.report()
                     .addResult(
                             scenario.name(),
@@ -107,6 +113,12 @@ public final class LeaderFailoverBenchmark {
         }
     }
 
+    private void measureDefaultPeers(Scenario scenario) throws InterruptedException {
+        context.measurePeer("etcd", () -> measureEtcd(EtcdCluster.Timing.DEFAULT, scenario));
+        context.measurePeer("ZooKeeper", () -> measureZooKeeper(ZooKeeperCluster.Timing.DEFAULT, scenario));
+        context.measurePeer("Hazelcast", () -> measureHazelcast(JavaPeerCluster.HAZELCAST_LOCK, scenario));
+    }
+
     private void measureTunedPeers(Scenario scenario) throws InterruptedException {
         context.measurePeer("etcd tuned", () -> measureEtcd(EtcdCluster.Timing.TUNED, scenario));
         context.measurePeer("ZooKeeper tuned", () -> measureZooKeeper(ZooKeeperCluster.Timing.TUNED, scenario));
@@ -116,13 +128,7 @@ public final class LeaderFailoverBenchmark {
     private void measureEtcd(EtcdCluster.Timing timing, Scenario scenario) throws IOException, InterruptedException {
         try (var etcd = new EtcdCluster(context, timing)) {
             etcd.startAll();
-            LeaderCandidates.Launcher launcher = i -> {
-                List<String> command = JavaPeerCluster.javaCommand(
-                        System.getProperty("java.class.path"), EtcdCandidate.class.getName());
-                command.add(Integer.toString(etcd.members().get(i).clientPort()));
-                return RecordedProcess.start("web-" + (i + 1), context.createDirectory("service"), command);
-            };
-            reportPeer(scenario, timing.label(), measure(launcher, scenario));
+            reportPeer(scenario, timing.label(), measure(etcd.candidates(1), scenario));
         }
     }
 

@@ -31,11 +31,14 @@ public final class CpuUsage {
 
     /** Returns the CPU time of JVMs since their start, except that of their JIT compilers, which does not grow with the amount of work. */
     public static double secondsWithoutCompilers(List<Long> pids) throws IOException {
+        return pids.stream().mapToDouble(BenchmarkEnvironment::cpuSeconds).sum() - secondsOfCompilers(pids);
+    }
+
+    static double secondsOfCompilers(List<Long> pids) throws IOException {
         double seconds = 0;
         for (long pid : pids) {
             try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-                seconds += BenchmarkEnvironment.cpuSeconds(pid)
-                        - threads.mapToDouble(CpuUsage::compilerSeconds).sum();
+                seconds += threads.mapToDouble(CpuUsage::compilerSeconds).sum();
             }
         }
         return seconds;

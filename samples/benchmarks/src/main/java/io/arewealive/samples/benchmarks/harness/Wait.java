@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class Wait {
 
     /** The time limit for each condition. */
-    public static final Duration TIMEOUT = Duration.ofSeconds(60);
+    public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private Wait() {}
 

@@ -2,6 +2,7 @@ package io.arewealive.samples.benchmarks.options;
 
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -46,6 +47,8 @@ public enum BenchmarkType {
     LEAD,
     /** Failover between three services when the leader hangs or is isolated from the network. */
     STALL,
+    /** Failover and false takeovers with the same lease as the peers. */
+    LEASES,
     /** One server that monitors a thousand services. */
     SERVICES,
     /** A check that runs on many nodes. */
@@ -76,11 +79,15 @@ public enum BenchmarkType {
         }
         Set<BenchmarkType> types = EnumSet.noneOf(BenchmarkType.class);
         for (String word : text.split(",", -1)) {
+            if (word.equals("headline")) {
+                types.addAll(List.of(START, KILL, DATABASE, LEAD, STALL));
+                continue;
+            }
             types.add(Arrays.stream(values())
                     .filter(type -> type.optionValue().equals(word))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("--only=" + text + ": \"" + word
-                            + "\" is not a benchmark; available: " + available() + ", all")));
+                            + "\" is not a benchmark; available: " + available() + ", headline, all")));
         }
         if (types.contains(LARGE)) {
             types.add(SIMULATED);
@@ -88,10 +95,9 @@ public enum BenchmarkType {
         return types;
     }
 
-    /** Returns whether the benchmark is repeated for a baseline. The others need recent features or fixes, or the internals of this source tree. */
+    /** Returns whether the benchmark is repeated for a baseline. The others repeat such a comparison, or need this source tree. */
     public boolean isComparedWithBaseline() {
-        return !EnumSet.of(DATABASE, JOBS, LOCKS, TASKS, SPRING, SIMULATED, JMH, SNMP)
-                .contains(this);
+        return !EnumSet.of(JOBS, LEASES, TASKS, SPRING, SIMULATED, JMH, SNMP).contains(this);
     }
 
     public String optionValue() {

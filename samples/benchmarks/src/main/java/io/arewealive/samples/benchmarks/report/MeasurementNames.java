@@ -26,9 +26,7 @@ public final class MeasurementNames {
     public static final String ISOLATION_DETECTED = "cut off, shown Offline by every survivor";
     public static final String PARTITION_HEALED = "plugged in again, all show all Online";
     public static final String JOIN_CHANGES = "an empty node joins 100,000 changes";
-    public static final String JOIN_CHANGES_WITHOUT_JVM = "an empty node joins 100,000 changes, beyond JVM start";
     public static final String JOIN_KEYS = "an empty node joins 100,000 keys";
-    public static final String JOIN_KEYS_WITHOUT_JVM = "an empty node joins 100,000 keys, beyond JVM start";
     public static final String IDLE_MEMORY = "idle with 10,000 changes, resident memory";
     public static final String IDLE_CPU = "idle with 10,000 changes, CPU seconds a minute";
     public static final String IDLE_CPU_WITHOUT_MASTER = "idle without a master, CPU seconds a minute";
@@ -57,7 +55,10 @@ public final class MeasurementNames {
     public static final String TASKS_THREADS = "1,000 leader tasks, threads of each node beyond its running tasks";
     public static final String TASKS_CPU = "1,000 leader tasks, CPU seconds a minute of each node";
     public static final String JOIN_EMPTY = "an empty node joins an empty cluster";
-    public static final String BEYOND_EMPTY = ", beyond an empty cluster";
+    public static final String SINCE_ADMISSION = ", since its admission";
+    public static final String LEASE = "lease of ";
+    public static final String FALSE_TAKEOVERS = "takeovers while throttled";
+    public static final String THROTTLED_PAUSE = "longest pause of the task while throttled";
     public static final String CONTAINER_CRASH_FAILOVER = "kill -9 of the container that leads, another acts";
     public static final String IDLE_CPU_EMBEDDED = "idle embedded node, CPU seconds a minute";
     public static final String SPRING_START = "start of a Spring Boot application with JPA";

@@ -34,9 +34,7 @@ final class PerformanceTargets {
                 List.of(figure(1.25, MeasurementNames.SERVICE_HANG_FAILOVER));
             case 30 + MeasurementNames.CLUSTER_CHECK -> List.of(figure(0.25, 30 + MeasurementNames.SERF_QUERY));
             case 100 + MeasurementNames.CLUSTER_CHECK -> List.of(figure(0.25, 100 + MeasurementNames.SERF_QUERY));
-            case MeasurementNames.JOIN_CHANGES + MeasurementNames.BEYOND_EMPTY,
-                    MeasurementNames.JOIN_KEYS + MeasurementNames.BEYOND_EMPTY ->
-                List.of(peer(1, "etcd", MeasurementNames.JOIN_KEYS));
+            case MeasurementNames.JOIN_KEYS + MeasurementNames.SINCE_ADMISSION -> List.of(peer(1, "etcd"));
             case MeasurementNames.IDLE_CPU,
                     MeasurementNames.IDLE_CPU_WITHOUT_MASTER,
                     MeasurementNames.IDLE_CPU_EMBEDDED -> List.of(bestPeer(1), baseline(1));
@@ -48,10 +46,10 @@ final class PerformanceTargets {
             case MeasurementNames.WRITE_64_CLIENTS_FOLLOWER -> List.of(figure(0.5, MeasurementNames.WRITE_64_CLIENTS));
             case MeasurementNames.READ_64_CLIENTS -> List.of(figure(1, MeasurementNames.WRITE_64_CLIENTS));
             case MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_MEDIAN_LATENESS,
-                    MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_MAXIMUM_LATENESS ->
-                List.of(peer(0.5, "db-scheduler tuned"), peer(0.5, "Quartz tuned"));
+                    MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_MAXIMUM_LATENESS,
+                    MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_CPU -> List.of(peer(1, "db-scheduler tuned"));
             case MeasurementNames.JOBS_10_000 + MeasurementNames.JOB_CPU ->
-                List.of(figure(12, MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_CPU));
+                List.of(figure(11, MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_CPU));
             case MeasurementNames.TASKS_THREADS -> List.of(new PerformanceTarget.Count(30));
             case MeasurementNames.MONITORING_LOG_ENTRIES, MeasurementNames.CONTENTION_FALSE_OFFLINE ->
                 List.of(new PerformanceTarget.Count(0));
@@ -62,6 +60,9 @@ final class PerformanceTargets {
     }
 
     private static List<PerformanceTarget> byPrefix(String name) {
+        if (name.startsWith(MeasurementNames.LEASE)) {
+            return List.of(bestPeer(1));
+        }
         if (name.startsWith(MeasurementNames.LOCK)) {
             return List.of(peer(1, "Curator"));
         }

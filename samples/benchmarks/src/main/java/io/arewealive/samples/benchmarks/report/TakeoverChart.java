@@ -21,6 +21,9 @@ public final class TakeoverChart {
     private static final int ROW_HEIGHT = 22;
     private static final int MAX_BAR_WIDTH = 470;
 
+    /** Longer bars are cut off, because they would make all others unreadable. */
+    private static final int MAX_MILLIS = 6_000;
+
     private static final String IMAGE = """
             <svg xmlns="http://www.w3.org/2000/svg" width="720" height="%1$d" viewBox="0 0 720 %1$d" role="img" font-family="sans-serif" font-size="13">
             <title>Takeover times of AWA and its peers</title>
@@ -37,7 +40,7 @@ public final class TakeoverChart {
             """;
     private static final String BAR = """
             <g class="%s" transform="translate(160 %d)"><text x="-8" text-anchor="end">%s</text>\
-            <rect y="-12" width="%4$.1f" height="15"/><text x="%4$.1f" dx="6">%5$,.0f ms</text></g>
+            <rect y="-12" width="%4$.1f" height="15"/><text x="%4$.1f" dx="6">%6$s%5$,.0f ms</text></g>
             """;
 
     private TakeoverChart() {}
@@ -65,7 +68,8 @@ public final class TakeoverChart {
             throw new IllegalArgumentException(
                     "the input has no takeover times; pass the output of a run with --only=lead,stall");
         }
-        double scale = MAX_BAR_WIDTH / all.get(all.size() - 1).median();
+        double scale =
+                MAX_BAR_WIDTH / Math.min(MAX_MILLIS, all.get(all.size() - 1).median());
         var body = new StringBuilder();
         int y = ROW_HEIGHT;
         for (Fault fault : FAULTS) {
@@ -86,9 +90,16 @@ public final class TakeoverChart {
     private static String bar(BenchmarkResult result, boolean isAwa, int y, double scale) {
         String label = result.profile();
         if (isAwa) {
-            label = label.equals("default") ? "AWA" : "AWA, " + label;
+            label = label.equals("default") ? "AWA" : "AWA, profile " + label;
         }
         return String.format(
-                Locale.ROOT, BAR, isAwa ? "awa" : "peer", y, label, result.median() * scale, result.median());
+                Locale.ROOT,
+                BAR,
+                isAwa ? "awa" : "peer",
+                y,
+                label,
+                Math.min(MAX_MILLIS, result.median()) * scale,
+                result.median(),
+                result.median() > MAX_MILLIS ? "&#8230; " : "");
     }
 }

@@ -4,17 +4,17 @@ import io.arewealive.samples.benchmarks.cluster.AwaCluster;
 import io.arewealive.samples.benchmarks.cluster.AwaServerProcess;
 import io.arewealive.samples.benchmarks.cluster.DataSeeder;
 import io.arewealive.samples.benchmarks.cluster.EtcdCluster;
+import io.arewealive.samples.benchmarks.cluster.JoinTime;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.CpuMonitor;
 import io.arewealive.samples.benchmarks.harness.Wait;
-import io.arewealive.samples.benchmarks.report.BenchmarkResult;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
+import io.arewealive.samples.benchmarks.report.Rounds;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Instant;
 import java.util.function.Predicate;
 
 /**
@@ -36,31 +36,25 @@ public final class JoinBenchmark {
 
     public void measure() throws IOException, InterruptedException {
         for (String profile : context.profiles()) {
-            double emptyMillis = measureEmpty(profile);
+            try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
+                cluster.start("--first");
+                measure(cluster, profile, MeasurementNames.JOIN_EMPTY, server -> true);
+            }
             try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
                 DataSeeder.writeChanges(context, cluster.first(), profile, ENTRIES);
                 cluster.start();
-                measure(
-                        cluster,
-                        profile,
-                        MeasurementNames.JOIN_CHANGES,
-                        MeasurementNames.JOIN_CHANGES_WITHOUT_JVM,
-                        emptyMillis,
-                        JoinBenchmark::hasChanges);
+                measure(cluster, profile, MeasurementNames.JOIN_CHANGES, JoinBenchmark::hasChanges);
             }
             try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
                 DataSeeder.writeKeys(context, cluster.first(), profile, ENTRIES);
                 cluster.start();
-                measure(
-                        cluster,
-                        profile,
-                        MeasurementNames.JOIN_KEYS,
-                        MeasurementNames.JOIN_KEYS_WITHOUT_JVM,
-                        emptyMillis,
-                        JoinBenchmark::hasKeys);
+                measure(cluster, profile, MeasurementNames.JOIN_KEYS, JoinBenchmark::hasKeys);
             }
         }
-        context.measurePeer("etcd", this::measureEtcd);
+        context.measurePeer("etcd", () -> {
+            measureEtcd(MeasurementNames.JOIN_EMPTY, 0);
+            measureEtcd(MeasurementNames.JOIN_KEYS, ENTRIES);
+        });
     }
 
     private static boolean hasChanges(AwaServerProcess server) {
@@ -71,57 +65,34 @@ public final class JoinBenchmark {
         return server.remote().keyValue().stats().keys() >= ENTRIES; // AWA stores some of its own
     }
 
-    /** Returns the median time of joining a cluster without data. */
-    private double measureEmpty(String profile) throws IOException, InterruptedException {
-        try (var cluster = AwaCluster.onLoopback(context, profile, 3)) {
-            cluster.start("--first");
-            List<Double> times = joinTimes(cluster, profile, server -> true);
-            context.report().addResult(MeasurementNames.JOIN_EMPTY, "ms", profile, times);
-            return BenchmarkResult.median(times);
-        }
+    private static void add(Rounds rounds, String name, JoinTime time) {
+        rounds.add(name, "ms", time.totalMillis());
+        rounds.add(name + MeasurementNames.SINCE_ADMISSION, "ms", time.copyMillis());
     }
 
-    private void measure(
-            AwaCluster cluster,
-            String profile,
-            String name,
-            String nameWithoutJvm,
-            double emptyMillis,
-            Predicate<AwaServerProcess> hasAll)
+    private void measure(AwaCluster cluster, String profile, String name, Predicate<AwaServerProcess> hasAll)
             throws IOException, InterruptedException {
-        List<Double> times = joinTimes(cluster, profile, hasAll);
-        context.report().addResult(name, "ms", profile, times);
-        context.report()
-                .addResult(
-                        nameWithoutJvm,
-                        "ms",
-                        profile,
-                        subtract(times, cluster.first().measureJvmStart()));
-        context.report().addResult(name + MeasurementNames.BEYOND_EMPTY, "ms", profile, subtract(times, emptyMillis));
-    }
-
-    private static List<Double> subtract(List<Double> times, double millis) {
-        return times.stream().map(time -> time - millis).toList();
-    }
-
-    private List<Double> joinTimes(AwaCluster cluster, String profile, Predicate<AwaServerProcess> hasAll)
-            throws IOException, InterruptedException {
-        List<Double> joinTimes = new ArrayList<>();
+        var rounds = new Rounds();
         for (int i = 0; i < context.rounds(); i++) {
             String serverName = "more-" + i;
             try (var joining =
                     AwaServerProcess.onLoopback(context, context.createDirectory("awa"), serverName, profile)) {
                 CpuMonitor.awaitIdle();
+                Instant started = Instant.now();
                 long begin = System.nanoTime();
                 joining.start("--join", cluster.first().address());
-                joinTimes.add(Wait.millis(begin, awaitCurrent(joining, cluster.first(), hasAll)));
+                double millis = Wait.millis(begin, awaitCurrent(joining, cluster.first(), hasAll));
+                joining.log().update();
+                Duration untilAdmission =
+                        Duration.between(started, joining.log().joined().orElseThrow());
+                add(rounds, name, new JoinTime(millis, millis - untilAdmission.toNanos() / 1e6));
                 joining.stop();
             }
             var nodes = cluster.first().remote().nodes();
             nodes.delete(nodes.find(serverName).orElseThrow().id(), true);
             cluster.awaitHealthy();
         }
-        return joinTimes;
+        rounds.report(context.report(), profile);
     }
 
     private static long awaitCurrent(
@@ -143,38 +114,16 @@ public final class JoinBenchmark {
         return end;
     }
 
-    private void measureEtcd() throws IOException, InterruptedException {
-        List<Double> empty = etcdJoinTimes(0);
-        List<Double> full = etcdJoinTimes(ENTRIES);
-        reportEtcd(empty, MeasurementNames.JOIN_EMPTY);
-        reportEtcd(
-                full,
-                MeasurementNames.JOIN_CHANGES,
-                MeasurementNames.JOIN_CHANGES_WITHOUT_JVM,
-                MeasurementNames.JOIN_KEYS,
-                MeasurementNames.JOIN_KEYS_WITHOUT_JVM);
-        reportEtcd(
-                subtract(full, BenchmarkResult.median(empty)),
-                MeasurementNames.JOIN_CHANGES + MeasurementNames.BEYOND_EMPTY,
-                MeasurementNames.JOIN_KEYS + MeasurementNames.BEYOND_EMPTY);
-    }
-
-    private List<Double> etcdJoinTimes(int keys) throws IOException, InterruptedException {
-        List<Double> times = new ArrayList<>();
+    private void measureEtcd(String name, int keys) throws IOException, InterruptedException {
+        var rounds = new Rounds();
         try (var etcd = new EtcdCluster(context, EtcdCluster.Timing.DEFAULT)) {
             etcd.startAll();
             etcd.writeKeys(keys);
             for (int i = 0; i < context.rounds(); i++) {
                 CpuMonitor.awaitIdle();
-                times.add(etcd.measureJoin(i));
+                add(rounds, name, etcd.measureJoin(i));
             }
         }
-        return times;
-    }
-
-    private void reportEtcd(List<Double> times, String... names) {
-        for (String name : names) {
-            context.report().addPeerResult(name, "ms", EtcdCluster.Timing.DEFAULT.label(), times);
-        }
+        rounds.reportPeer(context.report(), "etcd");
     }
 }

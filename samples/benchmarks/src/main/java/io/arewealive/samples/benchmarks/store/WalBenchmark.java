@@ -11,10 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** Measures how much PostgreSQL writes to its WAL, extrapolated to a day. A round is too short for the full pages that follow each checkpoint. */
+/** Measures how much PostgreSQL writes to its WAL, extrapolated to a day. A round is too short for what happens every few minutes, so checkpoints and
+ * autovacuum are left out. */
 public final class WalBenchmark {
     /** Long enough to fill the history of a job. */
     private static final Duration WARM_UP = Duration.ofSeconds(12);
+
+    private static final Duration SETTLING = Duration.ofSeconds(3);
 
     /** Four renewals of the row of an instance. */
     private static final Duration ROUND = Duration.ofSeconds(15);
@@ -28,7 +31,23 @@ public final class WalBenchmark {
         this.context = context;
     }
 
-    public void measure() throws InterruptedException {
+    public void measure() throws InterruptedException, SQLException {
+        setAutovacuum("off");
+        try {
+            measureAll();
+        } finally {
+            setAutovacuum("on");
+        }
+    }
+
+    private static void setAutovacuum(String value) throws SQLException {
+        try (var pool = Postgres.pool()) {
+            Postgres.execute(pool, "ALTER SYSTEM SET autovacuum = " + value);
+            Postgres.execute(pool, "SELECT pg_reload_conf()");
+        }
+    }
+
+    private void measureAll() throws InterruptedException {
         for (int size : List.of(1, 3)) {
             for (String profile : context.profiles()) {
                 context.attempt("the WAL with the profile " + profile, () -> measureAwa(size, profile));
@@ -42,11 +61,12 @@ public final class WalBenchmark {
         try (var cluster = new ServiceCluster(context, size)) {
             cluster.startWithDatabase(profile);
             cluster.executeOnAll(EACH_SECOND);
-            measureRounds(MeasurementNames.WAL_JOB + size).report(context.report(), profile);
+            measureRounds(MeasurementNames.WAL_JOB + size, WARM_UP, context.rounds())
+                    .report(context.report(), profile);
             cluster.executeOnAll(DAILY);
-            measureRounds(MeasurementNames.WAL_IDLE + size).report(context.report(), profile);
+            measureSteady(MeasurementNames.WAL_IDLE + size).report(context.report(), profile);
             cluster.executeOnAll("lead 1");
-            measureRounds(MeasurementNames.WAL_TASK + size).report(context.report(), profile);
+            measureSteady(MeasurementNames.WAL_TASK + size).report(context.report(), profile);
         }
     }
 
@@ -55,16 +75,22 @@ public final class WalBenchmark {
             try (var cluster = new ServiceCluster(context, size)) {
                 cluster.startPeer(mainClass);
                 cluster.executeOnAll(EACH_SECOND);
-                measureRounds(MeasurementNames.WAL_JOB + size).reportPeer(context.report(), peer);
+                measureSteady(MeasurementNames.WAL_JOB + size).reportPeer(context.report(), peer);
             }
         });
     }
 
-    private Rounds measureRounds(String name) throws InterruptedException, SQLException {
+    /** Measures a load whose writes are all alike. */
+    private Rounds measureSteady(String name) throws InterruptedException, SQLException {
+        return measureRounds(name, SETTLING, Math.max(1, context.rounds() / 3));
+    }
+
+    private static Rounds measureRounds(String name, Duration warmUp, int count)
+            throws InterruptedException, SQLException {
         var rounds = new Rounds();
         try (var pool = Postgres.pool()) {
-            Thread.sleep(WARM_UP.toMillis());
-            for (int round = 0; round < context.rounds(); round++) {
+            Thread.sleep(warmUp.toMillis());
+            for (int round = 0; round < count; round++) {
                 long before = walBytes(pool);
                 Thread.sleep(ROUND.toMillis());
                 rounds.add(

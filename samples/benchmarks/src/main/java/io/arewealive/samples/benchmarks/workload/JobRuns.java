@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 /** Records the runs of the jobs of one process. Thread-safe. */
 public final class JobRuns {
 
+    /** How many jobs an instance of AWA or db-scheduler runs at a time. */
+    public static final int THREADS = 20;
+
     /** A run of the job with this number. */
     public record Run(int job, double latenessMillis) {}
 

@@ -8,15 +8,14 @@ import org.junit.jupiter.api.Test;
 class PerformanceTargetsTest {
 
     @Test
-    void latenessIsComparedWithHalfOfEachPeer() {
+    void latenessIsComparedWithDbScheduler() {
         String name = MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_MEDIAN_LATENESS;
         String tables = tables(
-                result(name, "ms", "default", 60.0),
+                result(name, "ms", "default", 160.0),
                 result(name, "ms", "db-scheduler tuned", 100.0),
                 result(name, "ms", "Quartz tuned", 400.0));
 
-        assertTrue(tables.contains("db-scheduler tuned | 50.0 | **no**"), tables);
-        assertTrue(tables.contains("Quartz tuned | 200 | yes"), tables);
+        assertTrue(tables.contains("db-scheduler tuned | 100 | **no**"), tables);
     }
 
     @Test

@@ -14,7 +14,6 @@ import javax.sql.DataSource;
 /** An instance of db-scheduler on PostgreSQL that is tuned for low lateness: it polls often, and locks and fetches a batch in one statement. */
 public final class DbSchedulerPeer {
 
-    private static final int THREADS = 20;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** The next batch is fetched when this many runs for each thread remain. */
@@ -45,7 +44,7 @@ public final class DbSchedulerPeer {
             Task<Void> task = task(period, runs);
             Scheduler scheduler = Scheduler.create(pool, task)
                     .schedulerName(() -> args[0])
-                    .threads(THREADS)
+                    .threads(JobRuns.THREADS)
                     .pollingInterval(POLL_INTERVAL)
                     .pollUsingLockAndFetch(LOWER_LIMIT, UPPER_LIMIT)
                     .build();

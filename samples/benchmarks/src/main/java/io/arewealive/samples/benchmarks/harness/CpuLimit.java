@@ -1,0 +1,52 @@
+package io.arewealive.samples.benchmarks.harness;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A quarter of a core for some processes, as Kubernetes grants it with {@code limits.cpu: 250m}. Needs the right to create cgroups of version 1. */
+public final class CpuLimit implements AutoCloseable {
+    private static final Path ROOT = Path.of("/sys/fs/cgroup/cpu");
+
+    private final Path parent;
+    private final Path group;
+
+    public static boolean isAvailable() {
+        return Files.isWritable(ROOT.resolve("cpu.cfs_quota_us"));
+    }
+
+    /** Creates a group below that of this process, whose limits therefore still apply. */
+    public CpuLimit() throws IOException {
+        parent = Files.readAllLines(Path.of("/proc/self/cgroup")).stream()
+                .map(line -> line.split(":", 3))
+                .filter(fields -> List.of(fields[1].split(",", -1)).contains("cpu"))
+                .map(fields -> Path.of(ROOT + fields[2]))
+                .findFirst()
+                .orElseThrow();
+        group = Files.createTempDirectory(parent, "awa-benchmarks");
+        Files.writeString(group.resolve("cpu.cfs_period_us"), "100000");
+        Files.writeString(group.resolve("cpu.cfs_quota_us"), "25000");
+    }
+
+    public void add(long pid) throws IOException {
+        Files.writeString(group.resolve("cgroup.procs"), Long.toString(pid));
+    }
+
+    /** Returns the command that runs another one within this limit. */
+    public List<String> commandPrefix() {
+        return List.of(
+                "sh",
+                "-c",
+                "echo $$ >\"$0\" && exec \"$@\"",
+                group.resolve("cgroup.procs").toString());
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (String pid : Files.readAllLines(group.resolve("cgroup.procs"))) {
+            Files.writeString(parent.resolve("cgroup.procs"), pid);
+        }
+        Files.delete(group);
+    }
+}
