@@ -46,7 +46,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
-/** Implements {@link Failover}, and owns the thread that evaluates leaderships, jobs and locks. It starts with the first of these. Thread-safe. */
+/** Implements {@code Failover}, and owns the thread that evaluates leaderships, jobs and locks. It starts with the first of these. Thread-safe. */
 public final class NodeFailover implements CurrentFailover, LeadershipController.RuleThread, AutoCloseable {
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
