@@ -34,6 +34,7 @@ final class Machines implements AutoCloseable {
                     "io.arewealive.heartbeat",
                     "io.arewealive.jmx",
                     "io.arewealive.kv",
+                    "io.arewealive.part",
                     "java.nio.file",
                     "java.time",
                     "java.util",

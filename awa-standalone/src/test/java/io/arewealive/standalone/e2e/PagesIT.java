@@ -61,6 +61,11 @@ class PagesIT {
             List.of(START, ""),
             "jobs.md",
             List.of(START, AWAIT + "awa.status().jobs().size() == 2);\n"),
+            "tenants.md",
+            List.of(
+                    START,
+                    AWAIT + "awa.status().jobs().stream().anyMatch(job -> job.lastSuccess().isPresent()));\n" + AWAIT
+                            + "awa.jobs().forget(\"report:globex\") instanceof Outcome.Done);\n"),
             "leadership.md",
             List.of(START, AWAIT + "awa.failover().leadership(\"import\").isLeader());\n"),
             "hooks.md",
@@ -76,7 +81,7 @@ class PagesIT {
 
     /** What the statements of a page print. */
     private static final Map<String, String> OUTPUT =
-            Map.of("embedding.md", "web-1 Online", "key-value-store.md", "db-1\n", "leadership.md", "clean up");
+            Map.of("embedding.md", "web-1 Online", "key-value-store.md", "db-1\n", "leadership.md", "clean up", "tenants.md", "report for acme");
 
     private final Map<String, List<Block>> pages = new TreeMap<>();
     private final String jmxPort = Integer.toString(Ports.free());
@@ -130,6 +135,7 @@ class PagesIT {
         assertEquals(
                 List.of(),
                 pages.keySet().stream()
+                        .filter(page -> !page.startsWith("tutorial-")) // packaging/src/test/tutorials runs these
                         .filter(page ->
                                 (!commands.contains(page) && !commands(page).isEmpty())
                                         || (!programs.contains(page)
