@@ -10,7 +10,7 @@
   <packaging>pom</packaging>
 
   <name>AWA</name>
-  <description>Are we alive? Tells which servers of a cluster are alive.</description>
+  <description>Turns the instances of a Java service, or Linux servers, into a cluster with leader election, scheduled jobs, locks, failover and monitoring.</description>
   <inceptionYear>2026</inceptionYear>
   <licenses>
     <license>

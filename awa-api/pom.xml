@@ -13,7 +13,7 @@
   <artifactId>awa-api</artifactId>
 
   <name>AWA API</name>
-  <description>The types a user of AWA sees: facade, nodes, status, events. No dependency.</description>
+  <description>The API of AWA: leader election, scheduled jobs, locks, the key-value store, status and events. It has no dependencies.</description>
 
   <properties>
     <awa.module>io.arewealive.api</awa.module>

@@ -13,7 +13,7 @@
   <artifactId>awa-core</artifactId>
 
   <name>AWA Core</name>
-  <description>The log, the node table and the status, on JGroups, with JPA where it is present.</description>
+  <description>An embeddable cluster node with leader election, scheduled jobs, locks and a key-value store, replicated with Raft.</description>
 
   <properties>
     <awa.module>io.arewealive.core</awa.module>

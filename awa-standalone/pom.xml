@@ -13,7 +13,7 @@
   <artifactId>awa-standalone</artifactId>
 
   <name>AWA Standalone</name>
-  <description>The launcher awa: a server and the commands to look at it.</description>
+  <description>The program awa: a server that fails over addresses and programs, and the commands that operate a cluster.</description>
 
   <properties>
     <awa.module>io.arewealive.standalone</awa.module>

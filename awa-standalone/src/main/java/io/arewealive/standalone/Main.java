@@ -74,7 +74,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Are we alive? Monitor and manage a cluster of servers.",
+        description = "Leader election, jobs, failover and monitoring for Java services and servers.",
         footer = {"", "For details about a command, run: awa help COMMAND"})
 public final class Main implements Callable<Integer> {
 
