@@ -80,8 +80,15 @@ class PagesIT {
                     ""));
 
     /** What the statements of a page print. */
-    private static final Map<String, String> OUTPUT =
-            Map.of("embedding.md", "web-1 Online", "key-value-store.md", "db-1\n", "leadership.md", "clean up", "tenants.md", "report for acme");
+    private static final Map<String, String> OUTPUT = Map.of(
+            "embedding.md",
+            "web-1 Online",
+            "key-value-store.md",
+            "db-1\n",
+            "leadership.md",
+            "clean up",
+            "tenants.md",
+            "report for acme");
 
     private final Map<String, List<Block>> pages = new TreeMap<>();
     private final String jmxPort = Integer.toString(Ports.free());
