@@ -1,4 +1,4 @@
-# Functions of both tests of the packaging. The caller sets $work, and defines "on HOST COMMAND".
+# Functions of the tests of the packaging. The caller sets $work, and defines "on HOST COMMAND".
 
 # require PROGRAM…: skips the test unless it runs as root and has these programs.
 require() {
@@ -40,4 +40,13 @@ bootstrap() {
   [ ! -e "$1/.complete" ] || return 0
   debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus bookworm "$1" >"$work/debootstrap.log"
   touch "$1/.complete"
+}
+
+# Creates $work/repository, which shares the downloads of the local Maven repository, but not the artifacts of AWA.
+create_repository() {
+  local entry
+  mkdir -p "$work/repository/io"
+  for entry in ~/.m2/repository/{,io/}*; do
+    [[ ! -e $entry || $entry = */repository/io || $entry = */io/arewealive ]] || ln -s "$entry" "$work/repository/${entry#*/.m2/repository/}"
+  done
 }
