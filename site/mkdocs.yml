@@ -1,0 +1,87 @@
+# site/build collects the pages first.
+site_name: AWA
+site_description: Leader election, jobs, failover and monitoring for Java services and servers
+docs_dir: ../target/manual/pages
+site_dir: ../target/manual/html
+use_directory_urls: false
+theme:
+  name: material
+  font: false
+  features: [navigation.tabs, navigation.sections]
+  palette:
+    - media: '(prefers-color-scheme: light)'
+      scheme: default
+      primary: indigo
+      toggle: {icon: material/weather-night, name: Use dark colors}
+    - media: '(prefers-color-scheme: dark)'
+      scheme: slate
+      primary: blue
+      toggle: {icon: material/weather-sunny, name: Use light colors}
+extra_css: [manual.css]
+plugins: [search]
+markdown_extensions:
+  - pymdownx.highlight
+  - pymdownx.superfences
+  - toc: {permalink: true}
+nav:
+  - Home: index.md
+  - Tutorials:
+      - tutorial-monitoring.md
+      - tutorial-spring-boot.md
+      - tutorial-servers.md
+  - Tasks:
+      - Plan:
+          - forming.md
+          - two-nodes.md
+          - zones.md
+          - migration.md
+          - production.md
+      - Applications:
+          - embedding.md
+          - spring-boot.md
+          - discovery.md
+          - Kubernetes: project/samples/kubernetes/README.md
+          - jobs.md
+          - tenants.md
+          - leadership.md
+          - key-value-store.md
+          - testing.md
+          - runtimes.md
+      - Servers:
+          - install.md
+          - install-archive.md
+          - container.md
+          - packages.md
+          - resources.md
+          - hooks.md
+      - Monitor:
+          - monitoring.md
+          - alerts.md
+          - services.md
+          - checks.md
+      - Operate:
+          - security.md
+          - recovery.md
+          - patching.md
+          - upgrading.md
+  - Explanations:
+      - concepts.md
+      - choosing.md
+      - guarantees.md
+      - design.md
+      - database-quorum.md
+  - Reference:
+      - troubleshooting.md
+      - configuration.md
+      - commands.md
+      - Java API: api/index.html
+      - http.md
+      - jmx.md
+      - snmp.md
+      - performance.md
+      - glossary.md
+      - Project:
+          - project/CHANGELOG.md
+          - project/SECURITY.md
+          - project/CONTRIBUTING.md
+          - project/ARCHITECTURE.md
