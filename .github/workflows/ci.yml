@@ -1,0 +1,43 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    name: JDK ${{ matrix.java }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    # .ci/run installs Debian's packages as root. The tests need an init process that collects ended processes.
+    container:
+      image: debian:bookworm
+      options: --init
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 21, 25]
+    steps:
+      - name: Install what a bare Debian lacks
+        run: |
+          apt-get update -qq
+          apt-get install -y -qq --no-install-recommends ca-certificates git iproute2 procps python3
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # .ci/compare-api needs the commit of the previous release
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+      - run: .ci/run
+      - name: Build the manual
+        if: matrix.java == 17
+        run: |
+          apt-get install -y -qq --no-install-recommends mkdocs mkdocs-material python3-pymdownx
+          site/build
