@@ -15,6 +15,7 @@ import io.arewealive.kv.KvWrite;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -61,10 +62,14 @@ final class LeaseLedger {
                     .forEach(number -> confirmed(leases.get(number), sent));
         }
         List<KvWrite> writes = writesOf(command);
-        if (writes.isEmpty() || !(writes.get(0) instanceof KvWrite.Grant grant)) {
+        Optional<KvWrite.Grant> grant = writes.stream()
+                .filter(KvWrite.Grant.class::isInstance)
+                .map(KvWrite.Grant.class::cast)
+                .findAny();
+        if (grant.isEmpty()) {
             return outcome -> {};
         }
-        long nanos = grant.timeToLive().toNanos();
+        long nanos = grant.get().timeToLive().toNanos();
         for (KvWrite write : writes) {
             if (write instanceof KvWrite.Put put) {
                 requestedNanos.merge(put.value(), nanos, Math::max);
