@@ -36,6 +36,9 @@ final class LogTakeover {
     private long emptyNanos;
     private boolean isAlone;
 
+    /** An uncompressed log stays so if a restore empties the table, because the version that created it may be deployed again. */
+    private boolean hasSeenPlainLog;
+
     /** Since when the table has shown this node. Until then, a leader may have believed itself alone, and written nothing. */
     private OptionalLong registeredNanos = OptionalLong.empty();
 
@@ -83,7 +86,8 @@ final class LogTakeover {
 
     /** Only a leader that is about to create the log needs the answer, which takes a pass over all nodes. */
     private boolean mayCompress() {
-        return !context.raft().database().hasLog()
+        return !hasSeenPlainLog
+                && !context.raft().database().hasLog()
                 && context.isLeader()
                 && context.versions().incompatibility(Protocol.COMPRESSED_LOG).isEmpty();
     }
@@ -107,6 +111,9 @@ final class LogTakeover {
                 isRegistered ? OptionalLong.of(registeredNanos.orElse(context.nanos())) : OptionalLong.empty();
         isAlone = isRegistered && view.instances().count() == 1;
         Optional<LogHead> head = view.head().filter(any -> view.isCurrent());
+        hasSeenPlainLog |= head.map(LogHead::log)
+                .filter(log -> log.hasContent() && !log.isCompressed())
+                .isPresent();
         boolean isAbandoned = !context.raft().quorum()
                 && head.filter(each -> isAbandoned(each, sentNanos)).isPresent();
         boolean isOpen = isAbandoned
