@@ -14,11 +14,15 @@ import io.arewealive.core.consensus.state.ClusterState.Applied;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.state.RecentCommands;
+import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -190,6 +194,40 @@ class RetryTest {
         cluster.heal();
         cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
         assertInstanceOf(Outcome.Done.class, set(cluster, leader, id, "v"));
+    }
+
+    /** As in a scale-out: the member that is asked has not caught up, so its command counts as forgotten. A refused server would exit. */
+    @Test
+    void memberThatLagsFarBehindRefusesNoNewNode() {
+        var cluster = new LocalCluster(1);
+        cluster.start(1, true);
+        cluster.start(2, false);
+        cluster.settle(Duration.ofSeconds(10), 1, 2);
+        cluster.stop(2);
+        long index = cluster.host(1).committedIndex;
+        for (int batch = 0; batch < 21; batch++) {
+            for (int i = 0; i < 1_000; i++) {
+                cluster.write(1, cluster.newCommandId(1), new KvWrite.Unset("k"), TIMEOUT);
+            }
+            cluster.run(TIMEOUT);
+        }
+        assertTrue(cluster.host(1).committedIndex > index + RecentCommands.MAX_OUTCOMES);
+        List<Message.JoinResult> replies = new ArrayList<>();
+        cluster.afterStep = (host, effects) -> effects.forEach(effect -> {
+            if (effect instanceof Effect.Send send
+                    && send.message().withoutEpoch() instanceof Message.JoinReply reply) {
+                replies.add(reply.result());
+            }
+        });
+
+        cluster.boot(cluster.host(2));
+        cluster.post(
+                LocalCluster.id(2),
+                new Input.Received(
+                        LocalCluster.id(3), new UUID(0, 0), 1, 0, new Message.Join(LocalCluster.node(3), false)));
+        cluster.run(TIMEOUT);
+
+        assertEquals(List.of(Message.JoinResult.LATER), replies);
     }
 
     private static void restart(LocalCluster cluster) {

@@ -71,9 +71,14 @@ final class CommandReplies {
             return adopted.map(id -> joined(Message.JoinResult.ADOPT, id.toString()))
                     .orElseGet(() -> joined(Message.JoinResult.IN, ""));
         }
-        return CommandResult.of(outcome).isPresent()
+        // The command of a member that lags far behind counts as forgotten, which says nothing about the joining node.
+        return outcome instanceof Outcome.Refused
                 ? joined(Message.JoinResult.REFUSED, outcome.message())
-                : joined(Message.JoinResult.LATER, "the cluster has no quorum at the moment; trying again");
+                : joined(
+                        Message.JoinResult.LATER,
+                        context.raft().quorum()
+                                ? "the cluster has not decided yet; trying again"
+                                : "the cluster has no quorum at the moment; trying again");
     }
 
     private Message joined(Message.JoinResult welcome, String message) {

@@ -85,7 +85,7 @@ public final class OwnRowUpdates {
         pendingCommand = Optional.empty();
         Optional<String> before = refusal;
         refusal = applied.outcome()
-                .filter(outcome -> !outcome.isDone())
+                .filter(Outcome.Refused.class::isInstance)
                 .map(outcome -> SharedTexts.in(context.setup().remedyStyle(), outcome.message()));
         refusal.filter(message -> !refusal.equals(before))
                 .ifPresent(message -> context.emit(new Effect.LogLine(
