@@ -79,7 +79,12 @@ public final class DatabaseBenchmark {
     }
 
     private CommandProcess start(String quorum, String name) throws IOException {
-        CommandProcess node = CommandProcess.start(context, DatabaseNode.class, name, quorum);
+        CommandProcess node = CommandProcess.start(
+                context,
+                DatabaseNode.class,
+                name,
+                quorum,
+                quorum + "-" + ProcessHandle.current().pid());
         nodes.add(node);
         return node;
     }

@@ -18,7 +18,7 @@ import javax.sql.DataSource;
 
 /**
  * A service beside the PostgreSQL server on {@code PGPORT}. Executes the commands of {@link KeyValueNode}, and {@code commit CLIENTS COUNT KEYS},
- * {@code fill} and {@code loaded}. Arguments: name, and {@code awa.discovery.quorum}.
+ * {@code fill} and {@code loaded}. Arguments: name, {@code awa.discovery.quorum}, and cluster.
  */
 public final class DatabaseNode {
     private static final String UPSERT =
@@ -33,7 +33,7 @@ public final class DatabaseNode {
         execute(pool, "CREATE TABLE IF NOT EXISTS bench (name VARCHAR(64) PRIMARY KEY, content VARCHAR(64))");
         long begin = System.nanoTime();
         try (Awa awa = Awa.builder()
-                .cluster(args[1])
+                .cluster(args[2])
                 .name(args[0])
                 .host("127.0.0.1")
                 .port(0)
