@@ -14,6 +14,9 @@ final class LogDraft {
     /** In Base64, a head with this many bytes of entries still fits into a page of PostgreSQL without compression. */
     private static final int MAX_TAIL_BYTES = 1_200;
 
+    /** For heartbeats and keep-alives. PostgreSQL keeps a row of up to a tenth of a page in its place, and logs a larger one whole whenever it moves. */
+    private static final int MAX_IDLE_TAIL_BYTES = 340;
+
     /** Each instance decompresses the tail whenever it reads the table. */
     private static final int MAX_TAIL_CONTENT = 32 << 10;
 
@@ -68,7 +71,8 @@ final class LogDraft {
                         && tail.bytes() <= Math.min(MAX_TAIL_CONTENT, log.tail().bytes() + MAX_COMPRESSED_BATCH)
                 ? Optional.of(compressedWith(batch))
                 : Optional.empty();
-        if (compressed.map(bytes -> (long) bytes.length()).orElse(tail.bytes()) > MAX_TAIL_BYTES) {
+        if (compressed.map(bytes -> (long) bytes.length()).orElse(tail.bytes())
+                > (batch.isEmpty() ? MAX_IDLE_TAIL_BYTES : MAX_TAIL_BYTES)) {
             compressed = compresses ? Optional.of(Bytes.EMPTY) : Optional.empty();
             entryBytes += tail.bytes();
             tail = new LogBlock.Entries(add(tail), last, tail.lastTerm(), List.of());

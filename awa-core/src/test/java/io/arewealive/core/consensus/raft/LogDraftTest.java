@@ -44,6 +44,18 @@ class LogDraftTest {
     }
 
     @Test
+    void writeWithoutEntriesLeavesASmallRow() {
+        byte[] payload = new byte[600];
+        new Random(1).nextBytes(payload);
+        var draft = new LogDraft(replica, append(create(DatabaseVoterTest.blank(), true), payload));
+
+        draft.append();
+
+        assertEquals(List.of(), store(draft).log().tail().entries());
+        assertEquals(1, inBlocks.size());
+    }
+
+    @Test
     void entriesOfAnySizeAndContentAreReadBack() {
         var random = new Random(2);
         LogHead head = create(DatabaseVoterTest.blank(), true);
