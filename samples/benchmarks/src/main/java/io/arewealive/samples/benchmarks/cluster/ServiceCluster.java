@@ -20,6 +20,7 @@ public final class ServiceCluster implements AutoCloseable {
     private final BenchmarkContext context;
     private final int size;
     private final List<CommandProcess> instances = new ArrayList<>();
+    private String maxRunning = "-";
 
     public ServiceCluster(BenchmarkContext context) {
         this(context, 3);
@@ -28,6 +29,11 @@ public final class ServiceCluster implements AutoCloseable {
     public ServiceCluster(BenchmarkContext context, int size) {
         this.context = context;
         this.size = size;
+    }
+
+    /** Limits the simultaneous runs of the nodes that are started from now on. */
+    public void limitRuns(int count) {
+        maxRunning = Integer.toString(count);
     }
 
     /** Starts nodes that have a list of addresses and a data directory. */
@@ -71,7 +77,8 @@ public final class ServiceCluster implements AutoCloseable {
                     profile,
                     ports.get(i).toString(),
                     keys,
-                    discovery));
+                    discovery,
+                    maxRunning));
         }
         Wait.until(
                 "all instances vote",

@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
  * A service that embeds a node and uses jobs, locks and leader tasks.
  *
  * <p>Arguments: cluster, name, profile, port, directory of the TLS keys or {@code -}, and {@code database} or the addresses of all nodes,
- * separated by commas.
+ * separated by commas; then
+ * {@code awa.jobs.max-running} or {@code -}.
  */
 public final class ServiceNode {
 
@@ -42,7 +43,6 @@ public final class ServiceNode {
                 .cluster(args[0])
                 .name(args[1])
                 .set("awa.profile", args[2])
-                .set("awa.jobs.max-running", Integer.toString(JobRuns.THREADS))
                 .host("127.0.0.1")
                 .port(Integer.parseInt(args[3]));
         if (!args[4].equals("-")) {
@@ -52,6 +52,9 @@ public final class ServiceNode {
             builder.database(Postgres.pool());
         } else {
             builder.data(Path.of("data")).bootstrap(args[5].split(",", -1));
+        }
+        if (!args[6].equals("-")) {
+            builder.set("awa.jobs.max-running", args[6]);
         }
         try (Awa awa = builder.start()) {
             CommandLoop.run(new ServiceNode(awa, threads)::execute);

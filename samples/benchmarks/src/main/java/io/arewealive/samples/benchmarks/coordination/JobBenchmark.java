@@ -45,6 +45,7 @@ public final class JobBenchmark {
         for (String profile : context.profiles()) {
             context.attempt("jobs with the profile " + profile, () -> {
                 try (var cluster = new ServiceCluster(context)) {
+                    cluster.limitRuns(JobRuns.THREADS);
                     cluster.startWithDatabase(profile);
                     measureRounds(cluster, THOUSAND).report(context.report(), profile);
                     measureRounds(cluster, TEN_THOUSAND).report(context.report(), profile);

@@ -80,7 +80,7 @@ public enum BenchmarkType {
         Set<BenchmarkType> types = EnumSet.noneOf(BenchmarkType.class);
         for (String word : text.split(",", -1)) {
             if (word.equals("headline")) {
-                types.addAll(List.of(START, KILL, DATABASE, LEAD, STALL));
+                types.addAll(List.of(KILL, DATABASE, LEAD));
                 continue;
             }
             types.add(Arrays.stream(values())
