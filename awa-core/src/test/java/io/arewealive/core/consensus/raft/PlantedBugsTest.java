@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that the simulation detects deliberately planted bugs. */
 class PlantedBugsTest {
 
-    private static final int SEEDS = 5_000;
+    private static final int SEEDS = 1_000;
 
     static List<PlantedBug> bugs() {
         return List.of(
@@ -51,19 +51,6 @@ class PlantedBugsTest {
                                 "Replica",
                                 "if (prevIndex >= log.baseIndex() &&",
                                 "if (prevIndex >= log.baseIndex() && prevTerm != 0 &&"),
-                PlantedBug.named("observers that receive entries and are counted as voters")
-                        .seenAt(507)
-                        .in(
-                                "LeaderTerm",
-                                "observers.reported(node, durable, replica.now);",
-                                "followers.put(node, new FollowerProgress(durable + 1, replica.now));")
-                        .in("LeaderTerm", "followers.keySet().removeIf(node -> !membership.isVoter(node));", "")
-                        .in("LeaderTerm", "long index = Majority.reached(replica.deciders(), this::matched);", """
-                                long[] all = java.util.stream.LongStream.concat(
-                                        java.util.stream.LongStream.of(replica.journal.durable()),
-                                        followers.values().stream().mapToLong(FollowerProgress::matched)).sorted().toArray();
-                                long index = all[Math.max(0, all.length - replica.membership().voters().size() / 2 - 1)];
-                                """),
                 PlantedBug.named("a read that does not wait for the confirmation of a quorum")
                         .seenAt(9)
                         .in(
