@@ -4,15 +4,18 @@ import io.arewealive.core.base.values.LoginLimits;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.OptionalInt;
 
 /** A connection whose requests have time limits. Closing it restores its settings, because it may belong to a pool of the host application. */
 public final class LimitedConnection implements AutoCloseable {
     private static final int QUERY_TIMEOUT_SECONDS = 2;
+    private static final String QUERY_CANCELED = "57014";
 
     private final Connection connection;
-    private final boolean restoresTimeout;
+    private final OptionalInt networkTimeout;
     private boolean restoresAutoCommit;
 
     /** The query timeout of the application. H2 keeps it for the whole connection, not for one statement. */
@@ -20,22 +23,25 @@ public final class LimitedConnection implements AutoCloseable {
 
     public LimitedConnection(Connection connection) {
         this.connection = connection;
-        this.restoresTimeout = limitResponseTime(connection);
+        this.networkTimeout = limitResponseTime(connection);
     }
 
-    /** Sets a network timeout, unless the connection already has one. Returns false if it has one or the driver does not support it. */
-    private static boolean limitResponseTime(Connection connection) {
+    /** Sets a network timeout, and returns the former one. Returns nothing if that is short enough, or the driver supports none. */
+    private static OptionalInt limitResponseTime(Connection connection) {
+        int limit = Math.toIntExact(LoginLimits.RESPONSE_TIMEOUT.toMillis());
         try {
             // HSQLDB rejects the call with SQL state 0A000, after which HikariCP discards the connection.
-            if (!connection.getMetaData().getDatabaseProductName().startsWith("HSQL")
-                    && connection.getNetworkTimeout() == 0) {
-                connection.setNetworkTimeout(Runnable::run, Math.toIntExact(LoginLimits.RESPONSE_TIMEOUT.toMillis()));
-                return true;
+            if (!connection.getMetaData().getDatabaseProductName().startsWith("HSQL")) {
+                int former = connection.getNetworkTimeout();
+                if (former == 0 || former > limit) {
+                    connection.setNetworkTimeout(Runnable::run, limit);
+                    return OptionalInt.of(former);
+                }
             }
         } catch (SQLException | AbstractMethodError e) {
             // AbstractMethodError: the driver is older than the method
         }
-        return false;
+        return OptionalInt.empty();
     }
 
     public Connection jdbc() {
@@ -63,6 +69,33 @@ public final class LimitedConnection implements AutoCloseable {
         }
         statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
         return statement;
+    }
+
+    /**
+     * Executes a write, and returns whether it has changed one row. If the time limit cancels the wait for a synchronous standby, PostgreSQL reports
+     * success with a warning, although a failover would lose the write. This method fails instead.
+     */
+    public static boolean changesRow(PreparedStatement write) throws SQLException {
+        int rows = write.executeUpdate();
+        for (SQLWarning warning = write.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+            if (isOfReplication(warning)) {
+                throw new SQLTimeoutException(
+                        "the synchronous standby has not confirmed a write in time", QUERY_CANCELED, warning);
+            }
+        }
+        return rows == 1;
+    }
+
+    /** The warning has no SQL state of its own, and its text may be translated. The usual driver reveals its origin. */
+    private static boolean isOfReplication(SQLWarning warning) {
+        try {
+            Object details =
+                    warning.getClass().getMethod("getServerErrorMessage").invoke(warning);
+            return "SyncRepWaitForLSN"
+                    .equals(details.getClass().getMethod("getRoutine").invoke(details));
+        } catch (ReflectiveOperationException e) {
+            return String.valueOf(warning.getMessage()).contains("wait for synchronous replication");
+        }
     }
 
     /** Turns automatic commits on or off until this object is closed. */
@@ -115,8 +148,8 @@ public final class LimitedConnection implements AutoCloseable {
             if (queryTimeout.isPresent()) {
                 statement.setQueryTimeout(queryTimeout.getAsInt());
             }
-            if (restoresTimeout) {
-                connection.setNetworkTimeout(Runnable::run, 0);
+            if (networkTimeout.isPresent()) {
+                connection.setNetworkTimeout(Runnable::run, networkTimeout.getAsInt());
             }
         } catch (SQLException e) {
             // the connection is broken

@@ -13,6 +13,9 @@ public interface TableQuery<T> {
     /** The beginnings of the SQL states of a missing table; the second is that of SQL Server. */
     List<String> MISSING = List.of(Schema.SYNTAX_OR_NAME, "S0002");
 
+    /** A pooler has passed a prepared statement to a session of PostgreSQL that has one of that name. */
+    String DUPLICATE_STATEMENT = "42P05";
+
     /** Runs the query. */
     T run() throws SQLException;
 
@@ -48,7 +51,9 @@ public interface TableQuery<T> {
 
     /** Returns whether an error can mean that the table is missing. SQLite has no SQL states. */
     static boolean mayBeMissing(SQLException e) {
-        return e.getSQLState() == null || MISSING.stream().anyMatch(state -> Schema.isOfClass(e, state));
+        return e.getSQLState() == null
+                || (!DUPLICATE_STATEMENT.equals(e.getSQLState())
+                        && MISSING.stream().anyMatch(state -> Schema.isOfClass(e, state)));
     }
 
     /** Databases report a missing table and missing rights with the same class of SQL states, so the remedy names both. */

@@ -143,8 +143,14 @@ public final class DiscoveryTable {
         List<RowChange> changes = List.of(RowChange.put(write.expectedRevision(), head));
         uniqueness.requireKey(connection, changes);
         blocks.insert(write);
-        return new LogAnswer.Done(
-                apply(connection, changes) || select(connection).contains(head));
+        return new LogAnswer.Done(apply(connection, changes) || isStored(connection, head));
+    }
+
+    /** Returns whether an earlier attempt has stored a row. PostgreSQL shows it before its synchronous standby has it; a further write waits for that. */
+    private boolean isStored(LimitedConnection connection, DiscoveryRow row) throws SQLException {
+        return select(connection).contains(row)
+                && (connection.product() != DatabaseProduct.POSTGRESQL
+                        || apply(connection, List.of(RowChange.put(row.revision(), row))));
     }
 
     private List<DiscoveryRow> list(LimitedConnection connection) throws SQLException {
@@ -257,7 +263,7 @@ public final class DiscoveryTable {
             if (exists) {
                 statement.setLong(++index, change.expectedRevision());
             }
-            return statement.executeUpdate() == 1;
+            return LimitedConnection.changesRow(statement);
         }
     }
 }

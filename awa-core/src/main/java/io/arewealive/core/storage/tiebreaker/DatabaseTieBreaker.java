@@ -109,7 +109,7 @@ final class DatabaseTieBreaker implements TieBreaker {
                 update.setString(2, next.text());
                 update.setString(3, clusterId.toString());
                 update.setLong(4, next.number() - 1);
-                boolean isDone = update.executeUpdate() == 1;
+                boolean isDone = LimitedConnection.changesRow(update);
                 connection.endTransaction(true);
                 return isDone;
             }

@@ -1,15 +1,30 @@
 package io.arewealive.core.storage.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.discovery.LogAnswer;
+import io.arewealive.core.consensus.discovery.LogRequest;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.LogWrite;
+import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
+import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.AdditionalAnswers;
+import org.mockito.Mockito;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @EnabledOnOs(OS.LINUX)
@@ -41,5 +56,42 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
                 new DiscoveryTable(database("blind"), "blind", false)
                         .findOrInsert("a", () -> "first")
                         .content());
+    }
+
+    /** PostgreSQL answers a cancelled wait for its standby with success, and then shows the row to readers. */
+    @Test
+    void confirmsNoWriteThatTheSynchronousStandbyLacks() throws SQLException {
+        var table = new DiscoveryTable(database("awa"), "replicated", true);
+        table.list();
+        var write =
+                new LogRequest.Write(new LogWrite(0, LogHead.blank(5, UUID.randomUUID(), Epoch.FIRST, 0), Map.of()));
+
+        execute("ALTER SYSTEM SET synchronous_standby_names = 'absent'", "SELECT pg_reload_conf()", "CHECKPOINT");
+        try {
+            String message =
+                    assertThrows(SQLException.class, () -> table.execute(write)).getMessage();
+            assertTrue(message.contains("not confirmed"), message);
+            assertThrows(SQLException.class, () -> table.execute(write), "a repetition");
+        } finally {
+            execute("ALTER SYSTEM RESET synchronous_standby_names", "SELECT pg_reload_conf()", "CHECKPOINT");
+        }
+
+        assertEquals(new LogAnswer.Done(true), table.execute(write));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 5000", "30000, 5000", "3000, 3000"})
+    void usesTheShorterNetworkTimeoutAndRestoresThatOfTheApplication(int given, int used) throws SQLException {
+        try (Connection real = database("awa").getConnection()) {
+            real.setNetworkTimeout(Runnable::run, given);
+            Connection lent = Mockito.mock(Connection.class, AdditionalAnswers.delegatesTo(real));
+            Mockito.doNothing().when(lent).close();
+
+            try (var limited = new LimitedConnection(lent)) {
+                assertEquals(used, limited.jdbc().getNetworkTimeout());
+            }
+
+            assertEquals(given, real.getNetworkTimeout());
+        }
     }
 }
