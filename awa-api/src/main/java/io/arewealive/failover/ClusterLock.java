@@ -1,6 +1,9 @@
 package io.arewealive.failover;
 
+import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** A cluster-wide lock with at most one holder. It is held until it is closed or expires. Thread-safe. */
 public interface ClusterLock extends AutoCloseable {
@@ -27,6 +30,19 @@ public interface ClusterLock extends AutoCloseable {
      * 1 s releases the lock at once.
      */
     void closeAfter(Duration time);
+
+    /**
+     * Like {@link #closeAfter}, but also keeps the lock for a time below 1 s. This node then releases it, and closing the node waits for that. If the
+     * process crashes meanwhile, the lock stays until it expires.
+     */
+    default void closeNotBefore(Duration time) {
+        if (time.compareTo(Duration.ZERO) <= 0 || time.compareTo(KvWrite.MIN_LEASE) >= 0) {
+            closeAfter(time);
+        } else {
+            CompletableFuture.delayedExecutor(time.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(this::close);
+        }
+    }
 
     /** Releases the lock. Idempotent. */
     @Override

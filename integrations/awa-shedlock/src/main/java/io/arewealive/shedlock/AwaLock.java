@@ -4,8 +4,6 @@ import io.arewealive.failover.ClusterLock;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -36,12 +34,6 @@ final class AwaLock extends AbstractSimpleLock {
 
     @Override
     protected void doUnlock() {
-        Duration remaining = Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil());
-        if (remaining.compareTo(Duration.ZERO) <= 0 || remaining.compareTo(KvWrite.MIN_LEASE) >= 0) {
-            lock.closeAfter(remaining);
-        } else {
-            CompletableFuture.delayedExecutor(remaining.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(lock::close);
-        }
+        lock.closeNotBefore(Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil()));
     }
 }

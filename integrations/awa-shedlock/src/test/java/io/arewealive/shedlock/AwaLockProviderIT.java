@@ -25,6 +25,8 @@ class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
 
     private static final Duration MIN_LOCK_TIME = Duration.ofSeconds(1);
 
+    private static final int PORT = Ports.free();
+
     private static Awa awa;
 
     @BeforeAll
@@ -32,7 +34,7 @@ class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
         awa = Awa.builder()
                 .cluster("locks")
                 .name("web-1")
-                .port(Ports.free())
+                .port(PORT)
                 .set("awa.data", "memory")
                 .first()
                 .start();
@@ -134,5 +136,31 @@ class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
         Optional<ClusterLock> lock = awa.failover().tryLock(name, MIN_LOCK_TIME);
         lock.ifPresent(ClusterLock::close);
         return lock.isPresent();
+    }
+
+    @Test
+    void releasesLockIfItsNodeStopsJustBeforeTheMinimumTimeEnds() throws InterruptedException {
+        Instant atLeastUntil;
+        try (Awa other = Awa.builder()
+                .cluster("locks")
+                .name("web-2")
+                .port(Ports.free())
+                .set("awa.data", "memory")
+                .join("127.0.0.1:" + PORT)
+                .start()) {
+            assertTrue(other.awaitJoined(Duration.ofMinutes(1)));
+            ClusterLock lock = other.failover()
+                    .awaitLock("stopping", Duration.ofHours(1), Duration.ofMinutes(1))
+                    .acquired()
+                    .orElseThrow();
+            var configuration =
+                    new LockConfiguration(Instant.now(), "stopping", Duration.ofHours(1), Duration.ofMillis(990));
+            atLeastUntil = configuration.getLockAtLeastUntil();
+
+            new AwaLock(lock, configuration).unlock();
+        }
+
+        await().atMost(Duration.ofSeconds(20)).until(() -> isFree("stopping"));
+        assertTrue(Instant.now().isAfter(atLeastUntil));
     }
 }

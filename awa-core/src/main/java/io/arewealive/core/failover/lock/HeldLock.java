@@ -151,6 +151,15 @@ final class HeldLock implements ClusterLock {
     }
 
     @Override
+    public void closeNotBefore(Duration time) {
+        if (time.compareTo(Duration.ZERO) <= 0 || time.compareTo(KvWrite.MIN_LEASE) >= 0) {
+            closeAfter(time);
+        } else {
+            releases.closeAt(this, nowNanos() + time.toNanos());
+        }
+    }
+
+    @Override
     public void close() {
         closeAfter(Duration.ZERO);
     }

@@ -7,6 +7,7 @@ import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +26,9 @@ final class LockReleases {
     /** The open releases without a pending write. */
     private final Set<Release> waiting = ConcurrentHashMap.newKeySet();
 
+    /** When to close the locks that are kept for less than the shortest lease. */
+    private final Map<HeldLock, Long> delayed = new ConcurrentHashMap<>();
+
     /** @param wake requests a call of {@link #tick} */
     LockReleases(ControllerContext context, Runnable wake) {
         this.context = context;
@@ -40,6 +44,11 @@ final class LockReleases {
         }
     }
 
+    void closeAt(HeldLock lock, long nanos) {
+        delayed.put(lock, nanos);
+        wake.run();
+    }
+
     /** Returns what completes when the open releases of a lock are confirmed. */
     CompletableFuture<?> of(String name) {
         return CompletableFuture.allOf(open.stream()
@@ -49,11 +58,17 @@ final class LockReleases {
     }
 
     boolean isEmpty() {
-        return open.isEmpty();
+        return delayed.isEmpty() && open.isEmpty();
     }
 
     /** Sends the writes that are due. Returns when to call this again. */
     long tick(long nowNanos) {
+        delayed.forEach((lock, nanos) -> {
+            if (nowNanos - nanos >= 0) {
+                lock.close();
+                delayed.remove(lock);
+            }
+        });
         if (context.hasQuorum()) {
             for (Release release : List.copyOf(waiting)) {
                 if (nowNanos - release.retryNanos >= 0 && waiting.remove(release)) {
@@ -61,7 +76,7 @@ final class LockReleases {
                 }
             }
         }
-        return waiting.isEmpty() ? Long.MAX_VALUE : nowNanos + RETRY_NANOS;
+        return delayed.values().stream().reduce(waiting.isEmpty() ? Long.MAX_VALUE : nowNanos + RETRY_NANOS, Math::min);
     }
 
     /** Reports the locks that a closing node leaves behind. */
