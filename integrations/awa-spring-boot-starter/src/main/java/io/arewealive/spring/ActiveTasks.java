@@ -10,6 +10,7 @@ import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.Schedule;
 import io.arewealive.part.Registration;
 import io.micrometer.observation.ObservationRegistry;
+import java.lang.annotation.Annotation;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,13 +18,18 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -46,6 +52,12 @@ final class ActiveTasks {
     private final List<Leadership> whileLeader = new CopyOnWriteArrayList<>();
     private final Map<String, Registration> jobs = new ConcurrentHashMap<>();
 
+    private final Set<List<?>> registered = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isKeptAlive = new AtomicBoolean();
+
+    /** The calls of {@link LeaderOnly} methods, under the names of their leaderships. */
+    private final RunningCalls leaderCalls = new RunningCalls();
+
     /** The balancing groups, by leadership. */
     private final Map<String, String> groups = new ConcurrentHashMap<>();
 
@@ -61,16 +73,41 @@ final class ActiveTasks {
     }
 
     void register() {
-        TaskMethod.findAll(beans, LeaderOnly.class).forEach(task -> {
+        TaskMethod.typesOf(beans).forEach(this::register);
+    }
+
+    /** A lazy bean may turn out to have more tasks than its declared type. */
+    void created(String name, Object bean) {
+        if (!ScopedProxyUtils.isScopedTarget(name)
+                && beans.containsBeanDefinition(name)
+                && beans.getBeanDefinition(name).isSingleton()
+                && !(bean instanceof FactoryBean)) {
+            register(name, AopProxyUtils.ultimateTargetClass(bean));
+        }
+    }
+
+    private void register(String bean, Class<?> type) {
+        findNew(bean, type, LeaderOnly.class).forEach(task -> {
             TaskWarnings.checkAsync(task);
+            TaskWarnings.checkProfile(task);
             TaskWarnings.checkFirstCall(task, resolver);
             leadership(task.annotation());
         });
-        TaskMethod.findAll(beans, WhileLeader.class).forEach(this::runWhileLeader);
-        TaskMethod.findAll(beans, ClusterScheduled.class).forEach(this::schedule);
-        if (!whileLeader.isEmpty() || !jobs.isEmpty()) {
+        findNew(bean, type, WhileLeader.class).forEach(this::runWhileLeader);
+        findNew(bean, type, ClusterScheduled.class).forEach(this::schedule);
+        if ((!whileLeader.isEmpty() || !jobs.isEmpty()) && !isKeptAlive.getAndSet(true)) {
             keepProcessAlive();
         }
+    }
+
+    private <A extends Annotation> List<TaskMethod<A>> findNew(String bean, Class<?> type, Class<A> annotation) {
+        return TaskMethod.findIn(() -> beans.getBean(bean), type, annotation).stream()
+                .filter(task -> registered.add(List.of(
+                        bean,
+                        annotation,
+                        task.method().getName(),
+                        List.of(task.method().getParameterTypes()))))
+                .toList();
     }
 
     /** As with {@code @Scheduled}, an application without a web server must not end while it has tasks. The node has only daemon threads. */
@@ -82,9 +119,12 @@ final class ActiveTasks {
 
     void proceedIfLeader(LeaderOnly annotation, MethodInvocation invocation) throws Throwable {
         calls.run("the method " + invocation.getMethod().getName(), () -> {
-            if (leadership(annotation).isLeader()) {
-                invocation.proceed();
-            }
+            Leadership leadership = leadership(annotation);
+            leaderCalls.run(leadership.name(), () -> {
+                if (leadership.isLeader()) {
+                    invocation.proceed();
+                }
+            });
         });
     }
 
@@ -134,7 +174,14 @@ final class ActiveTasks {
                             + name + " has " + groups.get(name) + "; use one of them");
         }
         Leadership leadership = leadership(name);
-        leadership.setStopTimeout(limited(shutdownPhase()));
+        Duration stopTimeout = limited(shutdownPhase());
+        leadership.setStopTimeout(stopTimeout);
+        // The task is a reason for handovers, in which the next leader must not call a method beside this one.
+        leadership.addListener((isLeader, token) -> {
+            if (!isLeader) {
+                leaderCalls.awaitEnd(name, stopTimeout);
+            }
+        });
         whileLeader.add(leadership);
         leadership.whileLeader(token -> calls.run("the leader task " + name, () -> task.invoke(token)));
     }

@@ -15,7 +15,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
-/** Intercepts {@link LeaderOnly} methods ahead of other advice, so that a skipped call opens no transaction. */
+/** Intercepts {@link LeaderOnly} methods ahead of other advice, so that a skipped call opens no transaction. Also reports beans that are created late. */
 @SuppressWarnings("serial") // never serialized
 final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {
@@ -39,6 +39,12 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
             LogFactory.getLog("io.arewealive")
                     .info("awa.enabled is false: this instance runs no jobs and no leader tasks");
         }
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        lifecycle.flatMap(TaskLifecycle::active).ifPresent(tasks -> tasks.created(name, bean));
+        return super.postProcessAfterInitialization(bean, name);
     }
 
     private @Nullable Object intercept(MethodInvocation invocation) throws Throwable {

@@ -166,6 +166,15 @@ final class NodeSetup {
                 LOG.warn(APPLICATION_NAME
                         + " is not set, so all services without a name that use this database share one"
                         + " cluster, with its jobs and locks; set it, or awa.cluster");
+            } else if (!settings.containsKey("awa.cluster")
+                    && environment
+                            .getProperty(APPLICATION_NAME, "")
+                            .codePoints()
+                            .anyMatch(each -> each > Byte.MAX_VALUE)) {
+                LOG.warn("the cluster is named " + clusterName().orElseThrow() + ", without the characters of "
+                        + APPLICATION_NAME
+                        + " that are not ASCII; services whose names differ only in those share their jobs and locks,"
+                        + " unless you set awa.cluster");
             }
         } else if (isOpen && launch != Launch.APPLICATION) {
             settings.keySet()

@@ -5,7 +5,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,7 +20,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** An annotated method of a bean. */
-record TaskMethod<A extends Annotation>(Supplier<Object> bean, Method method, A annotation) {
+record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Method method, A annotation) {
 
     TaskMethod {
         if (method.getReturnType() != void.class
@@ -31,17 +33,33 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Method method, A 
     static <A extends Annotation> List<TaskMethod<A>> findAll(
             ConfigurableListableBeanFactory beans, Class<A> annotationType) {
         List<TaskMethod<A>> found = new ArrayList<>();
-        MethodIntrospector.MetadataLookup<A> lookup =
-                method -> AnnotatedElementUtils.findMergedAnnotation(method, annotationType);
+        typesOf(beans).forEach((name, type) -> found.addAll(findIn(() -> beans.getBean(name), type, annotationType)));
+        return found;
+    }
+
+    /** Returns the classes behind all beans, as far as they are known without creating any. */
+    static Map<String, Class<?>> typesOf(ConfigurableListableBeanFactory beans) {
+        Map<String, Class<?>> types = new LinkedHashMap<>();
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
-            Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
-            if (type != null && !ScopedProxyUtils.isScopedTarget(name) && isInspectable(type)) {
-                MethodIntrospector.selectMethods(type, lookup)
-                        .forEach((method, annotation) ->
-                                found.add(new TaskMethod<>(() -> beans.getBean(name), method, annotation)));
+            String target = ScopedProxyUtils.getTargetBeanName(name);
+            Class<?> type =
+                    AutoProxyUtils.determineTargetClass(beans, beans.containsBeanDefinition(target) ? target : name);
+            if (type != null && !ScopedProxyUtils.isScopedTarget(name)) {
+                types.put(name, type);
             }
         }
-        return found;
+        return types;
+    }
+
+    static <A extends Annotation> List<TaskMethod<A>> findIn(
+            Supplier<Object> bean, Class<?> type, Class<A> annotationType) {
+        MethodIntrospector.MetadataLookup<A> lookup =
+                method -> AnnotatedElementUtils.findMergedAnnotation(method, annotationType);
+        return isInspectable(type)
+                ? MethodIntrospector.selectMethods(type, lookup).entrySet().stream()
+                        .map(each -> new TaskMethod<>(bean, type, each.getKey(), each.getValue()))
+                        .toList()
+                : List.of();
     }
 
     /** The methods of a library's bean may refer to optional classes that are missing. */

@@ -12,7 +12,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.context.annotation.Profile;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -24,11 +26,20 @@ final class TaskWarnings {
     private TaskWarnings() {}
 
     static void checkAsync(TaskMethod<?> task) {
-        if (Stream.of(task.method(), task.method().getDeclaringClass())
+        if (Stream.of(task.method(), task.type())
                 .anyMatch(element -> AnnotatedElementUtils.hasAnnotation(element, Async.class))) {
             LOG.warn(task.description()
                     + " is @Async: the call returns at once, so its work can overlap on several instances,"
                     + " and failures go unnoticed; remove @Async");
+        }
+    }
+
+    static void checkProfile(TaskMethod<LeaderOnly> task) {
+        if (task.annotation().value().equals(AnnotationUtils.getDefaultValue(LeaderOnly.class))
+                && AnnotatedElementUtils.hasAnnotation(task.type(), Profile.class)) {
+            LOG.warn(task.description()
+                    + " depends on a profile, so it never runs while an instance without that profile leads;"
+                    + " if there are such instances, give its leadership a name");
         }
     }
 

@@ -14,6 +14,7 @@ import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Profile;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -65,6 +66,30 @@ class StartWarningsIT {
             assertTrue(output.getAll().contains(text), text);
         }
         assertFalse(output.getAll().contains("harmless"), output::getAll);
+    }
+
+    static class Cleaner {
+        @LeaderOnly
+        void clean() {}
+    }
+
+    @Async
+    @Profile("worker")
+    static class WorkerCleaner extends Cleaner {}
+
+    @Test
+    void warnsOfMistakesThatTheMethodDoesNotShow(CapturedOutput output) {
+        try (var applications = new Applications()) {
+            applications.start(
+                    List.of(WorkerCleaner.class, AutoConfigurationIT.Database.class),
+                    "logging.level.root=warn",
+                    "spring.profiles.active=worker",
+                    "spring.application.name=订单-service");
+        }
+
+        for (String text : List.of("clean() is @Async", "give its leadership a name", "the cluster is named service")) {
+            assertTrue(output.getAll().contains(text), text);
+        }
     }
 
     static class BlockingRunner implements ApplicationRunner {
