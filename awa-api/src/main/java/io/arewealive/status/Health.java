@@ -29,12 +29,15 @@ public enum Health {
         return status.synced() ? OK : WARNING;
     }
 
+    /** A node that has a window of its own does not show that of the cluster. */
     private static boolean isAllInMaintenance(ClusterStatus status) {
-        return !status.nodes().isEmpty()
-                && status.nodes().stream()
-                        .allMatch(node -> node.maintenance()
-                                .filter(MaintenanceWindow::wholeCluster)
-                                .isPresent());
+        return status.nodes().stream().allMatch(node -> node.maintenance().isPresent())
+                && (status.nodes().stream()
+                                .flatMap(node -> node.maintenance().stream())
+                                .anyMatch(MaintenanceWindow::wholeCluster)
+                        || status.problems().stream()
+                                .anyMatch(each -> each.code() == ProblemCode.MAINTENANCE
+                                        && each.subject().equals("cluster")));
     }
 
     /** Returns 0, 1 or 2. */

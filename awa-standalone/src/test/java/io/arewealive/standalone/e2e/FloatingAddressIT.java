@@ -137,6 +137,20 @@ class FloatingAddressIT {
                 "the host lost its own address together with that of the package");
     }
 
+    /** With {@code arping}, the checks of all addresses together take longer than the lifetime of each. */
+    @Test
+    void keepsManyAddressesAssigned() throws Exception {
+        startServers("default");
+        List<String> command = new ArrayList<>(List.of("package", "address", "web", "--nodes", "n1"));
+        IntStream.range(50, 58).forEach(host -> command.add("10.77.0." + host));
+        assertEquals(0, awa(1, command.toArray(String[]::new)).code());
+        awaitOnlyHolder(0);
+
+        await().during(Duration.ofSeconds(20))
+                .atMost(Duration.ofSeconds(23))
+                .until(() -> network.hasAddress(1, ADDRESS));
+    }
+
     @Test
     void movesAddressWhoseOwnInterfaceLosesTheLink() throws Exception {
         for (int host = 1; host < CLIENT; host++) {

@@ -72,6 +72,17 @@ class LinkLossTest {
     }
 
     @Test
+    void leavesANodeInMaintenanceOnlyForOneWithALink() {
+        run(5, Link.UP, Link.DOWN, Link.DOWN);
+        cluster.hosts.get(0).isInMaintenance = true;
+        cluster.run(30);
+        assertEquals(token, cluster.shown().token());
+
+        run(15, Link.UP, Link.DOWN, Link.UP);
+        assertEquals(List.of(cluster.hosts.get(2)), cluster.running());
+    }
+
+    @Test
     void raisesOneAlarmAtAnyMoment() {
         for (Link link : List.of(Link.DOWN, Link.UP)) {
             run(0, link, Link.UNKNOWN, Link.UNKNOWN);

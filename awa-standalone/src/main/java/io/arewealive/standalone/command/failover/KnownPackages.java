@@ -6,6 +6,7 @@ import io.arewealive.command.Refusal;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
@@ -111,13 +112,17 @@ final class KnownPackages {
     }
 
     /**
-     * Waits until a package runs on a node, for as long as its stop and its start may take.
+     * Waits until a package runs on a node, for as long as its stop, those of the packages after it, and its start may take.
      *
      * @throws CommandFailed if it does not run there within that time
      */
-    static void awaitArrival(Server server, String name, String node) {
+    static void awaitArrival(Server server, String name, String node, boolean staysBound) {
         PackageDefinition definition = definition(server, name);
-        Duration timeout = definition.stop().plus(definition.start()).plus(EXTRA_TIME);
+        Duration timeout = definition
+                .stop()
+                .plus(definition.start())
+                .plus(EXTRA_TIME)
+                .plus(new PackageRelations(definitions(server)).longestWait(name));
         long begin = System.nanoTime();
         PackageStatus now = existing(server, name);
         while (!(now.node().filter(node::equals).isPresent() && now.state().isRunning())) {
@@ -129,9 +134,11 @@ final class KnownPackages {
                                 + Words.of(now.state())
                                 + now.node().map(at -> " on " + at).orElse("")
                                 + now.problem().map(why -> " (" + why + ")").orElse("")
-                                + "; it moves there as soon as possible. For a failed start see awa events, otherwise awa package explain "
-                                + name
-                                + "; to cancel the move run awa package unbind " + name);
+                                + (staysBound
+                                        ? "; it moves there as soon as possible, unless you run awa package unbind "
+                                                + name
+                                        : "; the move is cancelled")
+                                + ". For a failed start see awa events, otherwise awa package explain " + name);
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             now = existing(server, name);

@@ -7,6 +7,7 @@ import static io.arewealive.standalone.command.failover.KnownPackages.packages;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageVariables;
@@ -268,15 +269,25 @@ public final class PackageGroup extends Group {
             if (!outcome.isDone() || !KnownPackages.desiredState(server, name()).run()) {
                 return outcome;
             }
-            try {
-                KnownPackages.awaitArrival(server, name(), KnownPackages.requireNode(server, node));
-            } catch (CommandFailed e) {
-                if (once) {
-                    Outcome unused = unbind(server, timeout);
-                }
-                throw e;
+            String target = KnownPackages.requireNode(server, node);
+            if (!once) {
+                KnownPackages.awaitArrival(server, name(), target, true);
+                return outcome;
             }
-            return once ? unbind(server, timeout) : outcome;
+            Runnable cancel = () -> {
+                Outcome unused = unbind(server, timeout);
+            };
+            var onSignal = Threads.helper("awa-stop", cancel);
+            Runtime.getRuntime().addShutdownHook(onSignal);
+            try {
+                KnownPackages.awaitArrival(server, name(), target, false);
+            } catch (CommandFailed e) {
+                cancel.run();
+                throw e;
+            } finally {
+                Runtime.getRuntime().removeShutdownHook(onSignal);
+            }
+            return unbind(server, timeout);
         }
 
         private Outcome unbind(Server server, Duration timeout) {

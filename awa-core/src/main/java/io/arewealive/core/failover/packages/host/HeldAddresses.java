@@ -31,7 +31,10 @@ public final class HeldAddresses {
     /** The kernel may remove an address up to one second late. */
     private static final Duration EXPIRED = Duration.ofSeconds(LIFETIME_SECONDS + 1);
 
+    private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(LIFETIME_SECONDS) / 3;
     private static final int ANNOUNCEMENTS = 3;
+    /** The number of renewals between later announcements. A router that has missed the first ones keeps the former host for hours. */
+    private static final int REFRESH_ROUNDS = 30;
     /** The number of renewals between two checks for another host that uses an address. */
     private static final int CONFLICT_ROUNDS = 10;
 
@@ -41,6 +44,7 @@ public final class HeldAddresses {
     private final Thread thread;
     private OptionalLong freeAtNanos = OptionalLong.empty();
     private boolean ended;
+    private long renewedNanos;
     private volatile Optional<String> problem = Optional.empty();
     private volatile Optional<String> conflict = Optional.empty();
 
@@ -90,6 +94,7 @@ public final class HeldAddresses {
      */
     public Optional<String> assign(boolean isFormerSilent) throws InterruptedException {
         long until = nanos.getAsLong() + (isFormerSilent ? EXPIRED.toNanos() : 0);
+        renewedNanos = nanos.getAsLong();
         for (PlacedAddress each : all) {
             Optional<String> failure = assign(each);
             while (failure.isPresent() && lifetime() > 0 && nanos.getAsLong() - until < 0) {
@@ -107,6 +112,7 @@ public final class HeldAddresses {
     }
 
     private Optional<String> assign(PlacedAddress address) throws InterruptedException {
+        renewIfDue(all.subList(0, all.indexOf(address)));
         Optional<String> other = address.duplicate(ANSWER_TIMEOUT);
         if (other.isPresent()) {
             return other;
@@ -167,7 +173,7 @@ public final class HeldAddresses {
     private void keep() {
         try {
             for (int round = 0; awaitRenewal(round); round++) {
-                problem = renew();
+                problem = renew(all);
                 if (problem.isEmpty() && round % CONFLICT_ROUNDS == 0) {
                     findConflict(round == 0);
                 }
@@ -178,15 +184,16 @@ public final class HeldAddresses {
     }
 
     /**
-     * Waits for the next renewal. The first times, announces the addresses to the network before. Returns false when the renewal has ended.
+     * Waits for the next renewal. The first times and at intervals, announces the addresses to the network before. Returns false when the renewal has ended.
      */
     private boolean awaitRenewal(int round) throws InterruptedException {
-        if (round < ANNOUNCEMENTS) {
+        if ((round < ANNOUNCEMENTS || round % REFRESH_ROUNDS == 0) && lifetime() > 0) {
             for (PlacedAddress each : all) {
+                renewIfDue(all);
                 each.announce(ANSWER_TIMEOUT);
             }
         }
-        return !hasEndedWithin(Duration.ofSeconds(LIFETIME_SECONDS).dividedBy(3));
+        return !hasEndedWithin(Duration.ofNanos(renewedNanos + RENEWAL_NANOS - nanos.getAsLong()));
     }
 
     private synchronized boolean hasEndedWithin(Duration time) throws InterruptedException {
@@ -197,8 +204,16 @@ public final class HeldAddresses {
         return ended;
     }
 
-    private Optional<String> renew() throws InterruptedException {
-        for (PlacedAddress each : all) {
+    /** Waiting for the network for each of several addresses takes longer than their lifetime. The regular renewal reports a failure. */
+    private void renewIfDue(List<PlacedAddress> assigned) throws InterruptedException {
+        if (nanos.getAsLong() - renewedNanos >= RENEWAL_NANOS) {
+            var unused = renew(assigned);
+        }
+    }
+
+    private Optional<String> renew(List<PlacedAddress> assigned) throws InterruptedException {
+        renewedNanos = nanos.getAsLong();
+        for (PlacedAddress each : assigned) {
             int seconds = lifetime();
             Optional<String> failure = seconds == 0 ? Optional.empty() : each.assign(seconds);
             if (failure.isPresent()) {
@@ -215,6 +230,7 @@ public final class HeldAddresses {
     private void findConflict(boolean isFirst) throws InterruptedException {
         Optional<String> found = Optional.empty();
         for (PlacedAddress each : all) {
+            renewIfDue(all);
             Optional<String> other = each.conflict(LATER_ANSWER_TIMEOUT);
             if (other.isPresent() && !isFirst) {
                 each.announce(ANSWER_TIMEOUT);

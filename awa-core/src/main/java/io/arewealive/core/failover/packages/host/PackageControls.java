@@ -45,7 +45,7 @@ public final class PackageControls {
      * What this node has for a package.
      *
      * @param control empty if this node cannot or may not run it
-     * @param defect why its control script cannot be used, if this node has one
+     * @param defect why it cannot run, if this node has its control script or is named for it
      * @param fenceWarning why its fence command is expected to fail, if that would be called
      */
     public record Found(Optional<PackageControl> control, Optional<String> defect, Optional<String> fenceWarning) {
@@ -70,7 +70,10 @@ public final class PackageControls {
                 refusal.map(why -> List.of("it cannot run on this node: " + why))
                         .orElse(script.map(ControlScript::warnings).orElse(List.of())));
         if (isMissing || refusal.isPresent()) {
-            return new Found(Optional.empty(), defect, Optional.empty());
+            boolean isExpected = definition.nodes().isEmpty()
+                    ? definition.scripted() || definition.prefer().contains(threads.node())
+                    : definition.nodes().contains(threads.node());
+            return new Found(Optional.empty(), isExpected ? refusal : defect, Optional.empty());
         }
         PackageControl control = script.<PackageControl>map(each ->
                         each.resources().isEmpty() ? each : new ResourceControl(each, definition, advisedLimits))

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages.rules;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.failover.LeadershipOptions;
@@ -27,11 +28,15 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
 
     private static final int MOVED_PRIORITY = 2_000;
 
+    private static final int GROUP_PRIORITY = 1_500;
     private static final int NO_LINK_PRIORITY = -1;
     private static final Duration FAILBACK_DELAY = Duration.ofSeconds(10);
 
     /** The links of all nodes do not fail or return at the same moment, even if their switch does. */
     private static final Duration LINK_DELAY = Duration.ofSeconds(2);
+
+    /** Lets a node receive the file of a new package, or probe it again on a file system that has just been mounted. */
+    private static final Duration UNUSABLE_DELAY = Duration.ofSeconds(15);
 
     /** How long a node does not claim a package that has failed there. */
     static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
@@ -124,7 +129,16 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
      */
     private boolean isKeptAwayByMaintenance(String name) {
         return packages.isNode(packages.self(), PackagesSnapshot::isInMaintenance)
-                && (!isHere(name) || packages.hasSuccessor(name));
+                && (!isHere(name) || (hasReadyNode(name) && !isPinned(name)));
+    }
+
+    /** Returns whether the package, or another one of its group on this node, is in maintenance and so does not move. */
+    private boolean isPinned(String name) {
+        return isInMaintenance(name) || group(name).stream().anyMatch(each -> isInMaintenance(each) && isHere(each));
+    }
+
+    private boolean hasReadyNode(String name) {
+        return packages.candidates(name).stream().anyMatch(node -> isReadyFor(name, node));
     }
 
     /** Returns whether all packages run that must run before this one. */
@@ -143,9 +157,11 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         List<String> group = group(name);
         String chooses = group.get(0);
         if (!chooses.equals(name)) {
-            return isHere(chooses) && isFree(name);
+            // A running package stays until the group has another node.
+            return (isHere(chooses) || (isHere(name) && packages.holder(chooses).isEmpty())) && isFree(name);
         }
-        return group.stream().allMatch(each -> isAllowed(each) && canStartOrContinue(each) && isFree(each));
+        return group.stream()
+                .allMatch(each -> isAllowed(each) && (isHere(name) || canStartOrContinue(each)) && isFree(each));
     }
 
     /** Returns the packages that should run together with this one, including itself. */
@@ -175,7 +191,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 node -> node.maintenance()
                         .filter(MaintenanceWindow::wholeCluster)
                         .isPresent());
-        if (allRest || isInMaintenance(name)) {
+        if (allRest || isPinned(name)) {
             return Optional.empty();
         }
         List<String> linked = nodesWithBetterLink(name);
@@ -192,7 +208,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                     isSteady ? Duration.ZERO : FAILBACK_DELAY,
                     Duration.ZERO));
         }
-        return failedBeside(name).or(() -> better(name));
+        return failedBeside(name).or(() -> unusableBeside(name)).or(() -> better(name));
     }
 
     /** Returns the candidates that are known to have the links which the group of a package lacks on this node. */
@@ -216,13 +232,25 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
 
     /** A package that must run together with this one has failed here, and another node may be able to run both. */
     private Optional<Move> failedBeside(String name) {
-        return packages.hasSuccessor(name)
+        return hasReadyNode(name)
                 ? group(name).stream()
                         .skip(1)
                         .filter(this::hasFailedHere)
                         .findFirst()
                         .map(other -> new Move(other + " failed here", Duration.ZERO, FAILURE_PAUSE))
                 : Optional.empty();
+    }
+
+    /** This node cannot start a package of the group, and another node has not reported that. */
+    private Optional<Move> unusableBeside(String name) {
+        return group(name).stream()
+                .skip(1)
+                .filter(other ->
+                        !isHere(other) && (!canRun.test(other) || packages.reportsDefect(other, packages.self())))
+                .filter(other -> packages.candidates(name).stream()
+                        .anyMatch(node -> isReadyFor(name, node) && !packages.reportsDefect(other, node)))
+                .findFirst()
+                .map(other -> new Move(other + " cannot run here", UNUSABLE_DELAY, FAILURE_PAUSE));
     }
 
     private boolean hasFailedHere(String name) {
@@ -252,9 +280,21 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     private int priority(String name, String node) {
-        return desiredState(name).move().filter(node::equals).isPresent()
-                ? MOVED_PRIORITY
-                : plan(name).priorityOf(node);
+        if (desiredState(name).move().filter(node::equals).isPresent()) {
+            return MOVED_PRIORITY;
+        }
+        return joinsGroupOn(name, node) ? GROUP_PRIORITY : plan(name).priorityOf(node);
+    }
+
+    /** Returns whether an operator has just added or started the package, and the rest of its group already runs on this node. */
+    private boolean joinsGroupOn(String name, String node) {
+        return packages.holder(name).isEmpty()
+                && packages.records().revision(PackageRecords.REPORTS, name)
+                        <= packages.desired(name).revision()
+                && group(name).stream()
+                        .flatMap(each -> packages.holder(each).stream())
+                        .anyMatch(
+                                holder -> packages.isNode(node, row -> row.id().equals(holder.node())));
     }
 
     /** Returns whether a preferred node is available and allowed, but has not become a candidate yet. */

@@ -112,10 +112,18 @@ public record PackagesSnapshot(
     }
 
     boolean reportsLink(String name, String node, HostFacts.Link link) {
+        return reports(name, node, each -> each.host().facts().link() == link);
+    }
+
+    boolean reportsDefect(String name, String node) {
+        return reports(name, node, each -> each.defect().isPresent());
+    }
+
+    private boolean reports(String name, String node, Predicate<Presence> which) {
         return isNode(
                 node,
                 row -> records.find(PresenceRecords.PRESENCES, PresenceRecords.nameOf(name, row.id()))
-                        .filter(each -> each.host().facts().link() == link)
+                        .filter(which)
                         .isPresent());
     }
 
@@ -142,7 +150,7 @@ public record PackagesSnapshot(
     }
 
     /** Returns whether another node could run the package now. */
-    boolean hasSuccessor(String name) {
+    private boolean hasSuccessor(String name) {
         return candidates(name).stream()
                 .anyMatch(each -> !each.equals(self()) && isNode(each, PackagesSnapshot::isAvailable));
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramRunner;
 import io.arewealive.core.settings.ExecSettings;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -48,6 +50,10 @@ class PackageControlsIT {
             assertTrue(bad.defect().orElseThrow().contains("bad.properties"), bad::toString);
             assertTrue(
                     controls.find("good", PackageDefinition.DEFAULT).control().isPresent());
+
+            PackageDefinition withAddress = PackageVariables.definitionOf(Map.of("ip_1", "192.0.2.50"));
+            assertTrue(controls.find("good", withAddress).defect().orElseThrow().contains("awa.packages.networks"));
+            assertEquals(PackageControls.Found.NOTHING, controls.find("absent", withAddress));
         }
     }
 }

@@ -14,6 +14,7 @@ import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.failover.packages.records.PlacementConstraints;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.kv.KvValue;
+import io.arewealive.status.NodeState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,6 +113,46 @@ class PackageRulesTest {
         cluster.failedOn.put("web", "db-1");
 
         assertEquals("web failed here", rules().findMove("db").orElseThrow().reason());
+    }
+
+    @Test
+    void newFirstPackageJoinsItsRunningGroup() {
+        define("app", new PlacementConstraints(List.of(), List.of("db"), List.of()));
+        cluster.holders.put("db", "db-2");
+        int elsewhere = rules().options("app").orElseThrow().priority();
+
+        cluster.holders.put("db", "db-1");
+        assertTrue(isCandidate("db"));
+        assertTrue(rules().options("app").orElseThrow().priority() > elsewhere);
+
+        cluster.holders.put("app", "db-2");
+        assertFalse(isCandidate("db"));
+    }
+
+    @Test
+    void groupLeavesForAPackageWithoutAFileOnlyIfItCanGoElsewhere() {
+        define("web", new PlacementConstraints(List.of(), List.of("db"), List.of()));
+        cluster.holders.put("db", "db-1");
+        cluster.notRunnableHere.add("web");
+        assertTrue(isCandidate("db"));
+        assertEquals("web cannot run here", rules().findMove("db").orElseThrow().reason());
+
+        cluster.setState("db-2", NodeState.OFFLINE);
+        cluster.setState("db-3", NodeState.OFFLINE);
+        assertEquals(Optional.empty(), rules().findMove("db"));
+    }
+
+    @Test
+    void packageInMaintenanceKeepsItsGroupOnANodeInMaintenance() {
+        define("web", new PlacementConstraints(List.of(), List.of("db"), List.of()));
+        cluster.holders.putAll(Map.of("db", "db-1", "web", "db-1"));
+        cluster.desiredStates.put(
+                "web",
+                DesiredPackageState.DEFAULT.resting(
+                        Optional.of(new ResourceMaintenance(PackageFixture.NOON.plusSeconds(1), ""))));
+        cluster.startMaintenance("db-1", false);
+
+        assertTrue(isCandidate("db"));
     }
 
     @Test
