@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.kv.KvWrite;
+import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,6 +34,14 @@ public record ControllerContext(
         Optional<CrashNotifier> guard,
         LongSupplier nanos,
         Supplier<Instant> wall) {
+
+    /** Returns whether this node or the whole cluster is in maintenance. */
+    public boolean isInMaintenance() {
+        ClusterStatus status = snapshot.get().status();
+        return status.nodes().stream()
+                .anyMatch(node -> node.id().equals(status.viewerId())
+                        && node.maintenance().isPresent());
+    }
 
     /** Returns the time of the cluster: that of most nodes, so that a single wrong clock has no effect. */
     public Instant clusterTime() {

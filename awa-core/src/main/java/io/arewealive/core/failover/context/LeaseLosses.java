@@ -86,7 +86,7 @@ public final class LeaseLosses {
         } else {
             Cause cause = findCause(now() - confirmedNanos);
             boolean isWarning =
-                    cause.isLocal() || latest.filter(Incident::isShown).isPresent();
+                    (cause.isLocal() || latest.filter(Incident::isShown).isPresent()) && !context.isInMaintenance();
             latest = Optional.of(
                     new Incident(work, name, confirmedNanos, cause, isWarning ? Severity.WARNING : Severity.INFO));
         }

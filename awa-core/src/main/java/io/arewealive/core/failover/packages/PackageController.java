@@ -157,7 +157,7 @@ public final class PackageController implements AutoCloseable {
             executor.defect()
                     .or(executor.machine()::inability)
                     .ifPresent(why -> found.add(
-                            PackageProblems.unusable(name, packages.status().viewer(), why)));
+                            PackageProblems.unusable(name, packages.status().viewer(), why, packages.status())));
             filesOf(name).fenceWarning().ifPresent(why -> found.add(PackageProblems.fenceRejected(name, why)));
             executor.run().ifPresent(run -> runs.put(name, run.definition()));
             if (!definitions.containsKey(name) && executor.isDone()) {

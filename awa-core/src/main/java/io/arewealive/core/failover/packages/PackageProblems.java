@@ -82,13 +82,19 @@ public final class PackageProblems {
     private static Stream<Problem> unusableElsewhere(PackageView view) {
         return view.others()
                 .filter(each -> !view.isLost(each.node()) && !each.isFenced())
-                .flatMap(each -> each.defect().map(why -> unusable(view.name(), view.nameOf(each), why)).stream());
+                .flatMap(each ->
+                        each
+                                .defect()
+                                .map(why -> unusable(view.name(), view.nameOf(each), why, view.status()))
+                                .stream());
     }
 
-    static Problem unusable(String name, String node, String why) {
+    static Problem unusable(String name, String node, String why, ClusterStatus status) {
+        boolean isInMaintenance = status.nodes().stream()
+                .anyMatch(row -> row.name().equals(node) && row.maintenance().isPresent());
         return new Problem(
                 ProblemCode.PACKAGE_UNUSABLE,
-                Severity.WARNING,
+                isInMaintenance ? Severity.INFO : Severity.WARNING,
                 "package " + name,
                 node + " does not start it: " + why,
                 "remove the cause on " + node + ", which tries again every few seconds");

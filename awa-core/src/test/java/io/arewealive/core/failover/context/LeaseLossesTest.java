@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.packages.rules.PackageFixture;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
-import io.arewealive.testkit.Statuses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,29 +26,20 @@ class LeaseLossesTest {
 
     private final Path root;
     private final LeaseLosses losses;
+    private final PackageFixture cluster = new PackageFixture();
     private long nanos;
     private boolean isAnswered = true;
 
     LeaseLossesTest(@TempDir Path root) {
         this.root = root;
-        var node = new NodeSnapshot(
-                Statuses.cluster(List.of(), true, true),
-                null,
-                Map.of(),
-                true,
-                Optional.empty(),
-                0,
-                0,
-                null,
-                null,
-                Map.of(),
-                0);
+        Supplier<NodeSnapshot> node = () -> new NodeSnapshot(
+                cluster.snapshot().status(), null, Map.of(), true, Optional.empty(), 0, 0, null, null, Map.of(), 0);
         CommandId id = CommandId.madeAt(0);
         ControllerContext.Store store = (earlier, command, timeout, then) ->
                 then.accept(isAnswered ? new Outcome.Done(id, 0, 0, false, 1) : new Outcome.Unknown(id, "no answer"));
         losses = new LeaseLosses(
                 "web-1",
-                new ControllerContext(1, () -> node, null, store, Optional.empty(), () -> nanos, () -> Instant.EPOCH),
+                new ControllerContext(1, node, null, store, Optional.empty(), () -> nanos, () -> Instant.EPOCH),
                 new CpuThrottling(root));
     }
 
@@ -84,6 +75,14 @@ class LeaseLossesTest {
         pass(1);
         assertEquals(Optional.empty(), losses.problem());
         assertTrue(lose().message().contains("no quorum"), "the pause is forgotten");
+    }
+
+    @Test
+    void lossInMaintenanceIsNoWarning() {
+        cluster.startMaintenance("db-1", false);
+        losses.wokeUp(2 * SECOND);
+
+        assertEquals(Severity.INFO, lose().severity());
     }
 
     @Test

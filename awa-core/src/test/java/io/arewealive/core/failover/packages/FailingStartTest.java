@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.failover.PackageChange;
+import io.arewealive.status.ProblemCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -84,5 +85,18 @@ class FailingStartTest {
             assertEquals(List.of(), cluster.alarms(), cluster.shown()::toString);
         }
         assertEquals(List.of(cluster.hosts.get(1)), cluster.running());
+    }
+
+    @Test
+    void defectOfANodeInMaintenanceIsNoAlarm() {
+        SimHost broken = cluster.hosts.get(2);
+        broken.behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.UNUSABLE);
+        cluster.define(Map.of());
+        cluster.run(30);
+        assertEquals(List.of(ProblemCode.PACKAGE_UNUSABLE), cluster.alarms());
+
+        broken.isInMaintenance = true;
+        cluster.run(1);
+        assertEquals(List.of(), cluster.alarms());
     }
 }

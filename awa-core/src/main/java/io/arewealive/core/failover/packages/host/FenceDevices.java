@@ -113,11 +113,12 @@ public final class FenceDevices implements AutoCloseable {
         alerts.update(found);
     }
 
-    /** Returns the other nodes that run and may have packages. Many hosts cannot reach their own device. */
+    /** Returns the other nodes that run, are not in maintenance, and may have packages. Many hosts cannot reach their own device. */
     private List<String> targets() {
         NodeSnapshot snapshot = node.snapshot().get();
         return snapshot.status().nodes().stream()
                 .filter(row -> (row.state() == NodeState.ONLINE || row.state() == NodeState.SUSPECT)
+                        && row.maintenance().isEmpty()
                         && snapshot.packageHosts().containsKey(row.id()))
                 .map(NodeStatus::name)
                 .toList();

@@ -61,7 +61,7 @@ public final class PackageFixture {
                         Map.of("status", NodeState.ONLINE.word()))));
     }
 
-    void startMaintenance(String node, boolean wholeCluster) {
+    public void startMaintenance(String node, boolean wholeCluster) {
         Map<String, Object> window = Map.of(
                 "maintenance.wholeCluster",
                 wholeCluster,
