@@ -52,6 +52,7 @@ public final class ProgramRunner implements AutoCloseable {
      *
      * <p>Java closes the pipes of a process when the process ends. Processes that the program has left running would then be killed by
      * their next line of output. Therefore they write to a relay, which stores the beginning of the output in a file and discards the rest.
+     * It does not keep the arguments of this shell, or a search for the program would find it.
      */
     private static final String START_SCRIPT = """
             [ -z "$1" ] || echo $$ >"$1"
@@ -60,7 +61,7 @@ public final class ProgramRunner implements AutoCloseable {
             if [ -n "$3" ]; then
               relay() {
                 trap '' HUP INT TERM
-                dd bs=4096 count=1024 >"$1.text"; cat >/dev/null; : >"$1.end"
+                exec /bin/sh -c 'dd bs=4096 count=1024 >"$1.text"; cat >/dev/null; : >"$1.end"' relay "$1"
               }
               mkfifo "$3/1" "$3/2" || exit 126
               (relay "$3/1" <"$3/1" >/dev/null 2>&1 &)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.core.monitoring.registry.ServiceRecords;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
@@ -17,6 +18,7 @@ import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
+import io.arewealive.status.Severity;
 import jakarta.json.JsonObject;
 import jakarta.json.spi.JsonProvider;
 import java.io.IOException;
@@ -54,7 +56,7 @@ class ActionsIT {
     @BeforeAll
     void start() throws IOException {
         cluster = new TestCluster(directory, Transport.TCP).with("awa.heartbeat.interval", "1s");
-        for (String name : List.of("web", "db1", "db2", "db3", "far", "flaky", "slow")) {
+        for (String name : List.of("web", "db1", "db2", "db3", "far", "flaky", "slow", "manual")) {
             service(name, name.startsWith("db") ? "shop" : "");
         }
         cluster.with("awa.services.db1.role", "master")
@@ -154,6 +156,31 @@ class ActionsIT {
         command(a, "{level:'services',command:{action:'start',group:'web'}}");
         awaiting().until(() -> actions(a).isEmpty());
         assertEquals(List.of("stop web", "start web"), done("web"), "a running service is not started again");
+    }
+
+    @Test
+    void requestedStopExcusesNoCrashAfterAStartByHand() throws IOException {
+        Files.writeString(file("manual"), "");
+        await(a, "manual", StateCode.RUNNING);
+        command(a, "{level:'services',command:{action:'stop',group:'manual'}}");
+        await(a, "manual", StateCode.STOPPED);
+        awaiting().until(() -> actions(a).isEmpty());
+        Files.writeString(file("manual"), "");
+        await(a, "manual", StateCode.RUNNING);
+        awaiting()
+                .until(() -> a.keyValue()
+                        .get(ServiceRecords.DESIRED_STATES.key("service/manual"))
+                        .orElseThrow()
+                        .flatMap(entry -> ServiceRecords.DESIRED_STATES.find("service/manual", entry.value()))
+                        .filter(desired -> !desired.stopped())
+                        .isPresent());
+
+        Files.delete(file("manual"));
+
+        awaiting()
+                .until(() -> a.status().problems().stream()
+                        .anyMatch(each ->
+                                each.subject().equals("service manual") && each.severity() == Severity.CRITICAL));
     }
 
     /** The stop command returns before its service has ended. Another action waits for an event that never occurs. */

@@ -11,10 +11,14 @@ import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
+import io.arewealive.heartbeat.Finding;
+import io.arewealive.heartbeat.Service;
+import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.Reading;
+import io.arewealive.node.NodeEdit;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import java.nio.file.Files;
@@ -172,6 +176,62 @@ class ScheduledChecksIT {
             Files.createFile(one);
             schedule(a, "1s", "{one:{type:'file_exists',path:'" + one + "'}}"); // runs the check immediately
             awaiting().until(() -> alerts(a).equals(List.of("one/a", "quiet/a", "other/a")));
+        }
+    }
+
+    @Test
+    void renamedNodeContinuesItsChecks() throws Exception {
+        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(18_496, "a")) {
+            Awa a = cluster.node("a");
+            schedule(a, "{q:{type:'file_exists',path:'" + directory + "'}}");
+            awaiting().until(() -> check(a, "q").code() == StateCode.RUNNING);
+
+            a.nodes()
+                    .update(a.status().viewerId(), NodeEdit.none().withName("db"))
+                    .orElseThrow();
+
+            awaiting()
+                    .until(() -> a.status().sections().of(Section.CHECKS).stream()
+                            .anyMatch(each -> each.node().equals("db") && each.code() == StateCode.RUNNING));
+        }
+    }
+
+    @Test
+    void namedRepairMayTakeMuchLongerThanItsCheck() throws Exception {
+        Path file = directory.resolve("repaired");
+        try (var cluster = new TestCluster(directory, Transport.TCP)
+                .with("awa.exec.mode", "named")
+                .with("awa.exec.commands.slow.argv", "/bin/sh,-c,sleep 4 && touch " + file)
+                .with("awa.exec.commands.slow.timeout", "1m")
+                .startAll(18_497, "a")) {
+            schedule(cluster.node("a"), "{q:{type:'file_exists',path:'" + file + "',timeout:'300ms',action:'slow'}}");
+
+            awaiting().until(() -> Files.exists(file));
+        }
+    }
+
+    @Test
+    void maintenanceOfANodeCoversItsServiceOnLoopback() throws Exception {
+        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(18_498, "a")) {
+            Awa a = cluster.node("a");
+            a.maintenance()
+                    .begin(
+                            a.maintenance().newCommandId(),
+                            Optional.of(a.id()),
+                            Duration.ofHours(1),
+                            "",
+                            Duration.ofMinutes(1))
+                    .orElseThrow();
+
+            a.monitoring()
+                    .addService(
+                            Service.named("web").withHost("::1"),
+                            (now, timeout) -> Finding.of(StateCode.WRONG_ANSWER, "down"));
+
+            awaiting()
+                    .until(
+                            () -> ServicesIT.shown(a, "web").flatMap(ServiceStatus::cause),
+                            Optional.of("a is in maintenance")::equals);
         }
     }
 

@@ -40,7 +40,7 @@ final class CheckReceiver {
     private static final Duration RETRY_DELAY = Duration.ofMillis(300);
     private static final Duration PARTIAL_RESULT_INTERVAL = Duration.ofSeconds(1);
 
-    private final String node;
+    private final Supplier<String> node;
     private final Requests requests;
     private final CheckDistributor distributor;
     private final CheckRunner runner;
@@ -54,7 +54,7 @@ final class CheckReceiver {
     private final Map<String, List<CompletableFuture<CheckResult>>> partialResults = new ConcurrentHashMap<>();
 
     CheckReceiver(
-            String node,
+            Supplier<String> node,
             Requests requests,
             CheckDistributor distributor,
             CheckRunner runner,
@@ -93,21 +93,21 @@ final class CheckReceiver {
         }
         CompletableFuture<List<CheckResult>> run = run(batch).orElse(null);
         if (run == null) {
-            return CheckResults.notBegun(batch.id(), node).write();
+            return CheckResults.notBegun(batch.id(), node.get()).write();
         }
         if (!from.equals(batch.origin())) { // the origin gets the results directly from this node
             sendWhenDone(batch, run);
-            return new CheckResults(batch.id(), node, Optional.empty()).write();
+            return new CheckResults(batch.id(), node.get(), Optional.empty()).write();
         }
         try {
             return new CheckResults(
                             batch.id(),
-                            node,
+                            node.get(),
                             Optional.of(run.get(DIRECT_RESULT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)))
                     .write();
         } catch (TimeoutException e) {
             sendWhenDone(batch, run);
-            return new CheckResults(batch.id(), node, Optional.empty()).write();
+            return new CheckResults(batch.id(), node.get(), Optional.empty()).write();
         }
     }
 
@@ -129,7 +129,7 @@ final class CheckReceiver {
     /** Runs checks from the store, which are meant for nodes that could not be reached. */
     void runStored(CheckBatch batch) {
         synchronized (runs) {
-            if (!batch.isFor(node) || runs.containsKey(batch.id())) {
+            if (!batch.isFor(node.get()) || runs.containsKey(batch.id())) {
                 return;
             }
             if (ledger.isDamaged() && batch.repairs()) {
@@ -147,7 +147,7 @@ final class CheckReceiver {
 
     private void sendWhenDone(CheckBatch batch, CompletableFuture<List<CheckResult>> run) {
         CompletableFuture<Void> unused = run.thenAccept(
-                results -> send(batch, new CheckResults(batch.id(), node, Optional.of(results)).write()));
+                results -> send(batch, new CheckResults(batch.id(), node.get(), Optional.of(results)).write()));
         sendParts(batch, run, 0);
     }
 
@@ -165,7 +165,7 @@ final class CheckReceiver {
                 requests.send(
                         PARTS,
                         List.of(batch.origin()),
-                        new CheckResults(batch.id(), node, Optional.of(found)).write(),
+                        new CheckResults(batch.id(), node.get(), Optional.of(found)).write(),
                         SEND_TIMEOUT,
                         answer -> {});
             }
@@ -218,7 +218,7 @@ final class CheckReceiver {
             refused.incrementAndGet();
             LOG.warn(
                     "node={} does not run checks {} of {}: they expired at {}",
-                    node,
+                    node.get(),
                     batch.id(),
                     batch.author(),
                     batch.expires());
@@ -255,7 +255,7 @@ final class CheckReceiver {
             try {
                 executor.execute(() -> runCheck(check, batch, one));
             } catch (RejectedExecutionException e) {
-                one.complete(CheckResult.of(node, check.name(), CheckState.UNKNOWN, "the node is overloaded"));
+                one.complete(CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, "the node is overloaded"));
             }
         }
         runCheck(definitions.get(0), batch, all.get(0));
@@ -271,9 +271,9 @@ final class CheckReceiver {
             result.complete(runner.run(check, batch));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            result.complete(CheckResult.of(node, check.name(), CheckState.UNKNOWN, "the node is stopping"));
+            result.complete(CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, "the node is stopping"));
         } catch (Throwable e) { // thrown by a probe; the origin must get a result
-            result.complete(CheckResult.of(node, check.name(), CheckState.UNKNOWN, e.toString()));
+            result.complete(CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, e.toString()));
         }
     }
 
@@ -283,10 +283,10 @@ final class CheckReceiver {
         try {
             definitions = CheckDefinition.read(batch.checks());
         } catch (RuntimeException e) {
-            return List.of(CheckResult.of(node, "", state, why));
+            return List.of(CheckResult.of(node.get(), "", state, why));
         }
         return definitions.stream()
-                .map(check -> CheckResult.of(node, check.name(), state, why))
+                .map(check -> CheckResult.of(node.get(), check.name(), state, why))
                 .toList();
     }
 }

@@ -10,7 +10,9 @@ import io.arewealive.core.monitoring.probe.ProbeContext;
 import io.arewealive.core.monitoring.probe.ProbeTypes;
 import io.arewealive.core.monitoring.probe.TimedProbe;
 import io.arewealive.core.process.ExitDescriptions;
+import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.exec.Execution;
+import io.arewealive.exec.NamedCommand;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.StateCode;
@@ -36,7 +38,7 @@ final class CheckRunner {
     private static final int MAX_OUTPUT_LENGTH = 4 << 10;
     private static final int MAX_ENTRIES = 1_000;
 
-    private final String node;
+    private final Supplier<String> node;
     private final ProbeTypes kinds;
     private final ProbeContext context;
     private final ActionPolicy policy;
@@ -52,7 +54,7 @@ final class CheckRunner {
     private final Map<String, String> recentOutcomes = Collections.synchronizedMap(new BoundedMap<>(MAX_ENTRIES));
 
     CheckRunner(
-            String node,
+            Supplier<String> node,
             ProbeTypes kinds,
             ProbeContext context,
             ActionPolicy policy,
@@ -75,12 +77,24 @@ final class CheckRunner {
         return refused.get();
     }
 
+    /** Returns the sum of the time limits of all steps of a check and its repair, with a margin. */
+    static Duration longestRun(CheckDefinition check, ExecSettings exec) {
+        Duration named = exec.commands().stream()
+                .map(NamedCommand::timeout)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+        return check.timeout()
+                .multipliedBy(2 + MAX_RECHECKS + ACTION_TIMEOUT_FACTOR)
+                .plus(named)
+                .plusMinutes(1);
+    }
+
     CheckResult run(CheckDefinition check, CheckBatch batch) throws InterruptedException {
         Probe probe;
         try {
             if (!kinds.all().containsKey(check.type())) {
                 return CheckResult.of(
-                        node,
+                        node.get(),
                         check.name(),
                         CheckState.UNSUPPORTED,
                         "this node does not support checks of the type " + check.type());
@@ -90,7 +104,7 @@ final class CheckRunner {
                 ActionPolicy.PolicyDecision verdict = commandPolicy(check, batch);
                 if (verdict.call().isEmpty()) {
                     return CheckResult.of(
-                            node,
+                            node.get(),
                             check.name(),
                             CheckState.UNSUPPORTED,
                             "a check of the type " + check.type() + " needs permission to run programs. "
@@ -102,17 +116,17 @@ final class CheckRunner {
             }
             probe = context.initialize(probe);
         } catch (IllegalArgumentException e) {
-            return CheckResult.of(node, check.name(), CheckState.UNSUPPORTED, String.valueOf(e.getMessage()));
+            return CheckResult.of(node.get(), check.name(), CheckState.UNSUPPORTED, String.valueOf(e.getMessage()));
         }
         Finding finding = probe(probe, check);
         if (finding.code() == StateCode.RUNNING) {
-            return CheckResult.of(node, check.name(), CheckState.OK, "");
+            return CheckResult.of(node.get(), check.name(), CheckState.OK, "");
         }
         String why = finding.detail().orElse(finding.code().text());
         if (finding.code() == StateCode.UNKNOWN) { // the state is not known, so nothing is repaired
-            return CheckResult.of(node, check.name(), CheckState.UNKNOWN, why);
+            return CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, why);
         }
-        CheckResult failed = CheckResult.of(node, check.name(), CheckState.FAILED, why);
+        CheckResult failed = CheckResult.of(node.get(), check.name(), CheckState.FAILED, why);
         return batch.repairs() && check.action().isPresent() ? repair(check, batch, probe, failed) : failed;
     }
 
@@ -122,7 +136,7 @@ final class CheckRunner {
     }
 
     private Map<String, String> environment(CheckDefinition check) {
-        return Map.of("AWA_NODE", node, "AWA_CHECK", check.name());
+        return Map.of("AWA_NODE", node.get(), "AWA_CHECK", check.name());
     }
 
     private CheckResult repair(CheckDefinition check, CheckBatch batch, Probe probe, CheckResult failed)
@@ -136,7 +150,7 @@ final class CheckRunner {
                 refused.incrementAndGet();
                 LOG.warn(
                         "node={} does not run the action of check {}, requested by {}: {}",
-                        node,
+                        node.get(),
                         check.name(),
                         batch.author(),
                         verdict.refusal());
@@ -145,7 +159,7 @@ final class CheckRunner {
         }
         reportedRefusals.remove(check.name());
         if (isInMaintenance.getAsBoolean()) {
-            return with(failed, failed.state(), "not run: " + node + " is in maintenance", Optional.empty());
+            return with(failed, failed.state(), "not run: " + node.get() + " is in maintenance", Optional.empty());
         }
         String actionKey = check.name() + "/"
                 + Integer.toHexString(
@@ -167,7 +181,7 @@ final class CheckRunner {
         }
         LOG.info(
                 "node={} runs the action of check {}, requested by {}: {}",
-                node,
+                node.get(),
                 check.name(),
                 batch.author(),
                 failed.reason().orElse(""));
@@ -175,7 +189,11 @@ final class CheckRunner {
                 .run(
                         "check " + check.name() + ", for " + batch.author(),
                         verdict.call().get());
-        LOG.info("node={} has run the action of check {}: it {}", node, check.name(), ExitDescriptions.describe(run));
+        LOG.info(
+                "node={} has run the action of check {}: it {}",
+                node.get(),
+                check.name(),
+                ExitDescriptions.describe(run));
         recentOutcomes.put(actionKey, ExitDescriptions.describe(run));
         Finding after = probe(probe, check);
         for (int looks = 0; run.isDone() && after.code() != StateCode.RUNNING && looks < MAX_RECHECKS; looks++) {

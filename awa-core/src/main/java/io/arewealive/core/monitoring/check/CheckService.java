@@ -43,6 +43,7 @@ public final class CheckService implements AutoCloseable {
     private final Threads threads;
     private final ControllerContext context;
     private final ProbeTypes kinds;
+    private final ExecSettings exec;
     private final CheckDistributor distributor;
     private final CheckRunner runner;
     private final CheckReceiver receiver;
@@ -75,6 +76,7 @@ public final class CheckService implements AutoCloseable {
         this.threads = threads;
         this.context = context;
         this.kinds = kinds;
+        this.exec = rules.exec();
         this.executor = new ElasticExecutor(threads.factory("awa-check-" + threads.node()), MAX_THREADS, MAX_QUEUED);
         this.probeThreads = new ElasticExecutor(threads.factory("awa-check-probe-" + threads.node()), MAX_PROBES, 0);
         this.clock = new ScheduledThreadPoolExecutor(1, threads.factory("awa-checks-" + threads.node()));
@@ -85,25 +87,19 @@ public final class CheckService implements AutoCloseable {
         this.distributor = new CheckDistributor(requests, rules.group(), clock);
         ActionLedger ledger = new ActionLedger(rules.ledger()).read();
         this.runner = new CheckRunner(
-                threads.node(),
+                this::nodeName,
                 kinds,
                 probeContext,
                 new ActionPolicy(rules.cluster(), rules.exec(), rules.keys()),
                 ledger,
                 probeThreads,
                 context.wall(),
-                () -> isInMaintenance(context.snapshot().get().status()));
+                context::isInMaintenance);
         this.receiver = new CheckReceiver(
-                threads.node(), requests, distributor, runner, ledger, executor, clock, context.wall());
+                this::nodeName, requests, distributor, runner, ledger, executor, clock, context.wall());
         requests.handle(CheckDistributor.TOPIC, receiver::receive);
         requests.handle(CheckReceiver.PARTS, (from, bytes) -> receive(bytes, CheckRunState::addPartialResults));
         requests.handle(CheckReceiver.RESULTS, (from, bytes) -> receive(bytes, CheckRunState::addResults));
-    }
-
-    private static boolean isInMaintenance(ClusterStatus status) {
-        return status.nodes().stream()
-                .anyMatch(node -> node.id().equals(status.viewerId())
-                        && node.maintenance().isPresent());
     }
 
     /** Adds results of a node to a run. */
@@ -122,6 +118,15 @@ public final class CheckService implements AutoCloseable {
     /** See {@link io.arewealive.check.Checks#refused}. */
     public long refused() {
         return receiver.refused() + runner.refused();
+    }
+
+    /** Returns the name in the node table, which an operator may have changed since the start. */
+    String nodeName() {
+        return context.snapshot().get().status().viewer();
+    }
+
+    Duration longestRun(CheckDefinition check) {
+        return CheckRunner.longestRun(check, exec);
     }
 
     /** Returns the runner of checks on this node, for scheduled checks. */

@@ -31,14 +31,12 @@ import java.util.TreeMap;
 /** Provides the scheduled checks of the cluster as definitions that only this node monitors. */
 public final class ScheduledChecks implements DefinitionSource {
 
-    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(5);
-    private static final int TIMEOUT_FACTOR = 8;
     private static final int RETRIES = 2;
 
     private final Threads threads;
     private final CheckService checkService;
-    private final String node;
     private final String host;
+    private volatile String node = "";
     private SortedMap<String, StoredRecord<ScheduledCheck>> read = Collections.emptySortedMap();
     private List<ServiceDefinition> definitions = List.of();
 
@@ -50,14 +48,15 @@ public final class ScheduledChecks implements DefinitionSource {
     public ScheduledChecks(CheckService checkService, Threads threads, String host) {
         this.threads = threads;
         this.checkService = checkService;
-        this.node = threads.node();
+
         this.host = host;
     }
 
     @Override
     public List<ServiceDefinition> definitions(RecordSnapshot records) {
         SortedMap<String, StoredRecord<ScheduledCheck>> latest = records.all(ServiceRecords.CHECKS);
-        if (!latest.equals(read)) {
+        if (!latest.equals(read) || !node.equals(checkService.nodeName())) {
+            node = checkService.nodeName();
             List<ServiceDefinition> now = new ArrayList<>();
             latest.forEach((name, stored) -> stored.record().ifPresent(scheduled -> {
                 try {
@@ -157,19 +156,19 @@ public final class ScheduledChecks implements DefinitionSource {
             throw new IllegalArgumentException("it contains the check " + check.name());
         }
         ServiceInfo about = scheduled.info(host);
-        Duration whole = check.timeout().multipliedBy(TIMEOUT_FACTOR);
+
         var service = Service.named(check.name())
                 .withKind(about.kind(), about.mode())
                 .withRole(about.role(), about.cluster())
                 .withHost(about.host())
-                .withInterval(scheduled.interval(), whole.compareTo(MAX_TIMEOUT) < 0 ? whole : MAX_TIMEOUT, RETRIES);
+                .withInterval(scheduled.interval(), ServiceDefinition.DEFAULT_ACTION_TIMEOUT, RETRIES);
         return new ServiceDefinition(
                 Level.CHECKS,
                 new LocalCheck(check.name(), node).name(),
                 service,
                 (now, timeout) -> finding(checkService.runner().run(check, batch(scheduled, now))),
                 Map.of(),
-                ServiceDefinition.DEFAULT_ACTION_TIMEOUT,
+                checkService.longestRun(check),
                 "");
     }
 

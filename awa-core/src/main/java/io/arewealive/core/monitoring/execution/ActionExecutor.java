@@ -16,11 +16,11 @@ import io.arewealive.core.monitoring.registry.ActionRecords;
 import io.arewealive.core.monitoring.registry.RegistrySnapshot;
 import io.arewealive.core.monitoring.service.DesiredServiceState;
 import io.arewealive.core.monitoring.service.ServiceDefinition;
+import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.core.records.StoredRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
-import io.arewealive.heartbeat.StateCode;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.show.FailureText;
 import io.arewealive.status.ClusterStatus;
@@ -244,7 +244,7 @@ public final class ActionExecutor implements AutoCloseable {
         RegistrySnapshot records = RegistrySnapshot.of(context.records().snapshot());
         return Optional.ofNullable(records.states().get(key))
                 .flatMap(StoredRecord::record)
-                .filter(record -> record.code() == StateCode.RUNNING)
+                .filter(record -> ServiceRecord.responds(record.code()))
                 .isPresent();
     }
 

@@ -6,8 +6,8 @@ import io.arewealive.core.monitoring.probe.TimedProbe;
 import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.ServiceAction;
 import io.arewealive.core.monitoring.service.ServiceDefinition;
+import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.heartbeat.Finding;
-import io.arewealive.heartbeat.StateCode;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -93,7 +93,7 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
         }
         long end = context.nanos().getAsLong() + definition.actionTimeout().toNanos();
         Finding last = probe();
-        while ((last.code() == StateCode.RUNNING) != isToRun) {
+        while (ServiceRecord.responds(last.code()) != isToRun) {
             if (context.nanos().getAsLong() - end >= 0) {
                 throw new IllegalStateException(
                         isToRun
@@ -107,7 +107,7 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
     }
 
     private boolean runs() throws InterruptedException {
-        return probe().code() == StateCode.RUNNING;
+        return ServiceRecord.responds(probe().code());
     }
 
     private Finding probe() throws InterruptedException {

@@ -10,6 +10,7 @@ import io.arewealive.core.monitoring.action.MasterRules;
 import io.arewealive.core.monitoring.registry.RegistrySnapshot;
 import io.arewealive.core.monitoring.registry.ServiceRecords;
 import io.arewealive.core.monitoring.service.Level;
+import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
@@ -18,7 +19,6 @@ import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.core.settings.keys.FormerNames;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
-import io.arewealive.heartbeat.StateCode;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
@@ -88,7 +88,7 @@ public record ServiceOperations(OperationContext context) {
                     String.join(", ", masters) + " are masters; name the slave that is to replace one of them");
         }
         ServiceStatus slave = selected.stream()
-                .filter(service -> !ActionSequences.isMaster(service) && service.code() == StateCode.RUNNING)
+                .filter(service -> !ActionSequences.isMaster(service) && ServiceRecord.responds(service.code()))
                 .filter(service -> sequences.can(Level.SERVICES, ActionType.PROMOTE, service.name()))
                 .findFirst()
                 .orElseThrow(() -> new RejectedException("none of "

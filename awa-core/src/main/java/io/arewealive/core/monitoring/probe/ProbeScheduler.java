@@ -100,8 +100,7 @@ final class ProbeScheduler implements AutoCloseable {
                 isRunning = true;
             }
             ServiceDefinition definition = schedule.service.definition();
-            finding = ProbeCalls.run(
-                    definition.probe(), wall.get(), definition.service().timeout());
+            finding = ProbeCalls.run(definition.probe(), wall.get(), definition.probeTimeout());
             synchronized (this) {
                 isRunning = false;
                 boolean unused = Thread.interrupted(); // the interrupt was meant for this run
@@ -225,8 +224,7 @@ final class ProbeScheduler implements AutoCloseable {
     }
 
     private static long limit(ProbeRun run) {
-        return run.startNanos
-                + run.schedule.service.definition().service().timeout().toNanos();
+        return run.startNanos + run.schedule.service.definition().probeTimeout().toNanos();
     }
 
     private void checkTimeout(ProbeRun run, long now) {
@@ -239,8 +237,7 @@ final class ProbeScheduler implements AutoCloseable {
 
     private static Finding noResponse(ServiceDefinition definition) {
         return Finding.of(
-                ProbeCalls.silent(definition.probe()),
-                "no answer within " + Units.format(definition.service().timeout()));
+                ProbeCalls.silent(definition.probe()), "no answer within " + Units.format(definition.probeTimeout()));
     }
 
     private void start(ServiceSchedule schedule, long now) {

@@ -175,7 +175,7 @@ final class ProcessProbe implements Probe {
     /** Returns the complete command line on systems with /proc. It is empty for a zombie process. */
     private static String commandLine(ProcessHandle process) {
         try {
-            return Files.readString(PROC.resolve(process.pid() + "/cmdline"), StandardCharsets.ISO_8859_1)
+            return new String(Files.readAllBytes(PROC.resolve(process.pid() + "/cmdline")), StandardCharsets.UTF_8)
                     .replace('\0', ' ');
         } catch (IOException e) {
             return process.info().commandLine().orElse("");

@@ -8,6 +8,7 @@ import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.monitoring.registry.AlertSuppression;
 import io.arewealive.core.monitoring.registry.RegistrySnapshot;
 import io.arewealive.core.monitoring.registry.ServiceRecords;
+import io.arewealive.core.monitoring.service.DesiredServiceState;
 import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.LocalCheck;
 import io.arewealive.core.monitoring.service.MonitoredService;
@@ -265,10 +266,28 @@ public final class ServiceMonitor implements AutoCloseable {
             }
             if (isTurn) {
                 isolated("the monitoring of " + each, () -> writeStates(service, records, status, available));
+                endStopIfStarted(each, records, desiredRevision);
             }
         });
         return monitored.isEmpty()
                 && (records.states().isEmpty() || !records.probers().isEmpty());
+    }
+
+    /** A requested stop must not excuse the crash of a service that was then started by hand, or by a reboot. */
+    private void endStopIfStarted(String key, RegistrySnapshot records, long desiredRevision) {
+        DesiredServiceState desired = records.desiredState(key);
+        boolean isStarted = desired.stopped()
+                && Optional.ofNullable(records.states().get(key))
+                        .filter(stored -> stored.revision() > desiredRevision)
+                        .flatMap(StoredRecord::record)
+                        .filter(record -> ServiceRecord.responds(record.code()))
+                        .isPresent();
+        if (isStarted) {
+            write(
+                    ServiceRecords.DESIRED_STATES.key(key),
+                    records.desiredStateWrite(key, desired.stopped(false)),
+                    Optional.empty());
+        }
     }
 
     /** Runs a part of an update. Its failure is shown in the status, and the other parts continue. */

@@ -14,9 +14,12 @@ import io.arewealive.status.NodeStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Determines why a problem of a service causes no alert. */
 public final class AlertSuppression {
+
+    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1", "[::1]");
 
     private AlertSuppression() {}
 
@@ -48,7 +51,7 @@ public final class AlertSuppression {
                                         node.name().equals(LocalCheck.of(key).node()))
                                 .findFirst()
                                 .flatMap(AlertSuppression::cause)
-                        : node(host, status));
+                        : node(host, status).or(() -> loopback(key, host, snapshot, status)));
     }
 
     private static Optional<Instant> since(String key, RegistrySnapshot snapshot) {
@@ -108,6 +111,23 @@ public final class AlertSuppression {
         List<String> causes =
                 nodes.stream().flatMap(node -> cause(node).stream()).toList();
         return causes.size() == nodes.size() ? causes.stream().findFirst() : Optional.empty();
+    }
+
+    /** Returns the cause if the service is local to the nodes that have it, and all of them are in maintenance. */
+    private static Optional<String> loopback(String key, String host, RegistrySnapshot snapshot, ClusterStatus status) {
+        if (!LOOPBACK.contains(host)) {
+            return Optional.empty();
+        }
+        List<NodeStatus> nodes = status.nodes().stream()
+                .filter(node -> Optional.ofNullable(
+                                snapshot.probers().get(node.id().toString()))
+                        .flatMap(StoredRecord::record)
+                        .filter(prober -> prober.services().contains(key))
+                        .isPresent())
+                .toList();
+        return nodes.stream().allMatch(node -> node.maintenance().isPresent())
+                ? nodes.stream().findFirst().flatMap(AlertSuppression::cause)
+                : Optional.empty();
     }
 
     private static Optional<String> cause(NodeStatus node) {

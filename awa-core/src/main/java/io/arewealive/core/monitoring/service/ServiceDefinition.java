@@ -54,6 +54,11 @@ public record ServiceDefinition(
         this(Level.SERVICES, service, probe, Map.of(), DEFAULT_ACTION_TIMEOUT);
     }
 
+    /** Returns the time limit of the probe. That of a check includes its repair. */
+    public Duration probeTimeout() {
+        return level == Level.CHECKS ? actionTimeout : service.timeout();
+    }
+
     /** Returns the key that identifies it. */
     public String key() {
         return level.key(name);

@@ -165,9 +165,7 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
         }
         return new ClusterEventDraft(
                 now.level().event(),
-                cause.isPresent() || isNormal(now)
-                        ? Severity.INFO
-                        : Severity.of(now.finding().code()),
+                cause.isPresent() || isNormal(now) ? Severity.INFO : severity(now),
                 now.name(),
                 now.name()
                         + text
@@ -175,6 +173,12 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                                 .map(why -> " (" + why + ")")
                                 .orElse(""),
                 details);
+    }
+
+    /** The start of flapping stands for all further failures, even if the service happens to run. */
+    private static Severity severity(CurrentState now) {
+        Severity own = Severity.of(now.finding().code());
+        return own == Severity.INFO && now.flapping().flapping() ? Severity.WARNING : own;
     }
 
     /** Stopped instances are normal; a service that is missing because of one is reported by itself. */

@@ -31,4 +31,9 @@ public record ServiceRecord(
         var changed = new ServiceInfo(info.kind(), info.mode(), role, info.cluster(), info.host());
         return new ServiceRecord(changed, code, since, previous, problem, flapping, monitoredSince, suppressed);
     }
+
+    /** Returns whether a service in this state serves its clients, so that actions treat it as running. */
+    public static boolean responds(StateCode code) {
+        return code == StateCode.RUNNING || code == StateCode.CERTIFICATE_ENDS;
+    }
 }

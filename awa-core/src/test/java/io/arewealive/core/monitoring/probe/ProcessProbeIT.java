@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.process.ProgramCall;
+import io.arewealive.core.process.ProgramRunner;
+import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.part.PartSettings;
@@ -14,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +138,28 @@ class ProcessProbeIT {
         Path hiding = Files.createDirectories(directory.resolve("proc"));
         Files.writeString(hiding.resolve("self"), "");
         assertTrue(ProcessProbe.hidesOthers(hiding));
+    }
+
+    @Test
+    void ignoresTheRelaysOfAProgramThatHasEnded() throws Exception {
+        Path pid = directory.resolve("pid");
+        try (var threads = new Threads("n1", System::nanoTime);
+                var runner = new ProgramRunner(threads, System::nanoTime)) {
+            var exec = new NodeExec(threads, ExecSettings.NOTHING, runner, InstantSource.system());
+            List<String> argv = List.of("/bin/sh", "-c", "sleep 60 & echo $! >" + pid);
+            assertTrue(exec.run(
+                            "repair",
+                            new ProgramCall(
+                                    argv, Optional.empty(), Optional.empty(), Map.of(), Duration.ofMinutes(1), true))
+                    .isDone());
+
+            Probe probe = new ProcessProbe.Running().create(settings(Map.of("check", pid.toString())));
+            Awaitility.await()
+                    .until(() ->
+                            probe.look(Instant.EPOCH, Duration.ofSeconds(5)).code() == StateCode.STOPPED);
+        } finally {
+            ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).ifPresent(ProcessHandle::destroy);
+        }
     }
 
     @Test

@@ -132,6 +132,17 @@ class ServiceEventsTest {
                 events.get(Flapping.START_THRESHOLD).message());
     }
 
+    @Test
+    void flappingThatBeginsWhileTheServiceRunsIsAWarning() {
+        update(SILENT, 0, false);
+        for (int i = 1; i <= Flapping.START_THRESHOLD; i++) {
+            flapping = flapping.withChange(NOON.plusSeconds(i).toEpochMilli());
+            update(i % 2 == 0 ? SILENT : Finding.RUNNING, i, false);
+        }
+
+        assertEquals(Severity.WARNING, events.get(events.size() - 1).severity());
+    }
+
     private void update(Finding finding, int second, boolean isNew) {
         var state =
                 new CurrentState(Level.SERVICES, "node11", SERVICE_INFO, finding, flapping, NOON.plusSeconds(second));

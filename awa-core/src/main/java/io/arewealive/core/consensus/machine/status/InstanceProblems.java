@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.state.ClusterState;
+import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.state.Turnover;
 import io.arewealive.core.remedy.Remedies;
@@ -78,7 +79,8 @@ final class InstanceProblems {
                 ProblemCode.INSTANCE_LOST,
                 Severity.WARNING,
                 loss.name(),
-                "lost at " + timeOf(loss) + " and not replaced: " + loss.reason(),
+                (OfflineReason.of(loss.reason()) == OfflineReason.NOT_HEARD ? "lost before " : "lost at ")
+                        + timeOf(loss) + " and not replaced: " + loss.reason(),
                 "see its log, and start another instance; " + endOfWarning());
     }
 

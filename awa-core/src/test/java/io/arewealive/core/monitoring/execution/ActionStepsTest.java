@@ -1,0 +1,38 @@
+package io.arewealive.core.monitoring.execution;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.monitoring.action.ActionType;
+import io.arewealive.core.monitoring.service.Level;
+import io.arewealive.core.monitoring.service.ServiceAction;
+import io.arewealive.core.monitoring.service.ServiceDefinition;
+import io.arewealive.heartbeat.Finding;
+import io.arewealive.heartbeat.Service;
+import io.arewealive.heartbeat.StateCode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ActionStepsTest {
+    @Test
+    void serviceWhoseCertificateEndsSoonCountsAsRunning() throws Exception {
+        ServiceAction failing = environment -> {
+            throw new IOException("refused");
+        };
+        var definition = new ServiceDefinition(
+                Level.SERVICES,
+                Service.named("web").withInterval(Duration.ofMinutes(1), Duration.ofMinutes(1), 0),
+                (now, timeout) -> Finding.of(StateCode.CERTIFICATE_ENDS, "in 10 days"),
+                Map.of("start", failing, "stop", failing),
+                Duration.ZERO);
+        var steps = new ActionSteps(
+                definition, new ControllerContext(1, null, null, null, Optional.empty(), () -> 0, () -> Instant.EPOCH));
+
+        steps.execute(ActionType.START, Map.of());
+        assertThrows(IOException.class, () -> steps.execute(ActionType.STOP, Map.of()));
+    }
+}
