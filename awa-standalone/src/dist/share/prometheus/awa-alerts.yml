@@ -20,7 +20,8 @@ groups:
         expr: >-
           up{job="awa"} == 0
           unless on (job, instance) (max_over_time(awa_quorum[1d]) and on (cluster)
-          count by (cluster) (awa_quorum == 1) >= max by (cluster) (awa_nodes{state="online"}))
+          count by (cluster) (awa_quorum == 1 or awa_quorum and on (cluster) awa:problem:muted{code="no-quorum"})
+          >= max by (cluster) (awa_nodes{state="online"}))
         for: 2m
         labels:
           severity: warning

@@ -166,3 +166,28 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="AwaClusterAbsent"}', value: 1}
+  - name: a majority of the targets is stopped during maintenance
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '0+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="no-quorum",severity="info"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="b"}', values: '1 stale'}
+      - {series: 'up{job="awa",instance="b"}', values: '1 0+0x9'}
+      - {series: 'awa_nodes{cluster="c",viewer="a",state="online"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+  - name: a running instance cannot be scraped during maintenance
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '0+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="no-quorum",severity="info"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="b"}', values: '1 stale'}
+      - {series: 'up{job="awa",instance="b"}', values: '1 0+0x9'}
+      - {series: 'awa_nodes{cluster="c",viewer="a",state="online"}', values: '2+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaTargetDown"}', value: 1}
