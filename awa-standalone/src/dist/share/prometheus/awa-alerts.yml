@@ -179,6 +179,7 @@ groups:
           or label_replace(ALERTS{alertname="AwaNoLeader"}, "code", "leadership-vacant", "", "")
           or label_replace(ALERTS{alertname="AwaPackageDown"}, "code", "package-not-running", "", "")
           or label_replace(ALERTS{alertname="AwaPackageDown"}, "code", "package-failed", "", "")
+          unless on (cluster) (awa_package_info{state="degraded"} and on (cluster, viewer) awa_quorum == 1)
           or label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-failed", "", "")
           or label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-lost", "", "")
           or label_replace(ALERTS{alertname="AwaJobHanging"}, "code", "job-hanging", "", "")
@@ -188,6 +189,7 @@ groups:
           or label_replace(ALERTS{alertname="AwaDiskFailed"}, "code", "log-not-writable", "", "")
           or label_replace(ALERTS{alertname="AwaKeysExpire"}, "code", "keys-expiring", "", ""))
       # All other problems. An instance that is offline has the code instance-lost a few seconds later.
+      # AwaServiceDown and AwaKeysExpire each cover only one severity of their code.
       - alert: AwaProblem
         expr: >-
           count by (cluster, code, severity) (
@@ -196,6 +198,9 @@ groups:
           and on (cluster, viewer, instance) awa_quorum == 1
           or awa:problem{severity="critical", code!~"node-offline|no-quorum"})
           unless on (cluster, code) awa:problem:covered
+          or count by (cluster, code, severity) (
+          awa:problem{code="service-down", severity="warning"} and on (cluster, viewer, instance) awa_quorum == 1
+          or awa:problem{code="keys-expiring", severity="critical"})
         for: 1m
         annotations:
           summary: '{{ $labels.cluster }} has the problem {{ $labels.code }}.'

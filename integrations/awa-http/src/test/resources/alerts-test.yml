@@ -191,3 +191,53 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="AwaTargetDown"}', value: 1}
+  - name: a failed package raises one alert
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_package_running{cluster="c",viewer="a",name="web"}', values: '0+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="package-failed",severity="warning"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, code, name, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaPackageDown",name="web",severity="critical"}', value: 1}
+  - name: a package that is down does not hide a degraded one
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_package_running{cluster="c",viewer="a",name="web"}', values: '0+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="package-failed",severity="warning"}', values: '1+0x10'}
+      - {series: 'awa_package_info{cluster="c",viewer="a",name="db",state="degraded"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, code, name, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaPackageDown",name="web",severity="critical"}', value: 1}
+          - {labels: '{alertname="AwaProblem",code="package-failed",severity="warning"}', value: 1}
+  - name: a failed service does not hide the warning of another
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_service_info{cluster="c",viewer="a",name="shop",level="critical"}', values: '1+0x10'}
+      - {series: 'awa_service_info{cluster="c",viewer="a",name="mail",level="warning"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="service-down",severity="critical"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="service-down",severity="warning"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, code, name, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaServiceDown",name="shop",severity="critical"}', value: 1}
+          - {labels: '{alertname="AwaProblem",code="service-down",severity="warning"}', value: 1}
+  - name: the warning about keys does not hide that they have expired
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_keys_expiry_timestamp_seconds{cluster="c",viewer="a"}', values: '0+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="keys-expiring",severity="critical"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, code, name, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaKeysExpire",severity="warning"}', value: 1}
+          - {labels: '{alertname="AwaProblem",code="keys-expiring",severity="critical"}', value: 1}
