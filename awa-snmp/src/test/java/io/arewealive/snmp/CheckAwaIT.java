@@ -359,6 +359,20 @@ class CheckAwaIT {
         assertEquals(0, check("127.0.0.1:" + port, "").exitCode());
     }
 
+    @ParameterizedTest
+    @CsvSource({"UNKNOWN, false, 0", "UNKNOWN, true, 1", "FAILED, false, 1"})
+    void maintenanceExcusesOnlyAJobThatIsUnknownWithoutAQuorum(JobState state, boolean quorum, int exitCode)
+            throws Exception {
+        awa.updateStatus(awa.status().nodes(), quorum);
+        awa.set(
+                Section.JOBS,
+                List.of(new JobStatus(
+                        "report", "every 1m", state, List.of(), Optional.empty(), Optional.empty(), Optional.empty())));
+        awa.report(problem(ProblemCode.MAINTENANCE, Severity.INFO, "cluster"));
+
+        assertEquals(exitCode, check("127.0.0.1:" + port, "--job report").exitCode());
+    }
+
     @Test
     void warningOfAPackageInMaintenanceCounts() throws Exception {
         awa.report(
