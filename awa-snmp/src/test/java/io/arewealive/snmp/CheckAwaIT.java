@@ -374,6 +374,18 @@ class CheckAwaIT {
     }
 
     @Test
+    void asksTheAddressesOfANameThatHasOnlyIpv6(@TempDir Path bin) throws Exception {
+        Path getent = Files.writeString(bin.resolve("getent"), "#!/bin/sh\n[ $1 = ahostsv6 ] && echo ::1 DGRAM\n");
+        Path snmpget = Files.writeString(bin.resolve("snmpget"), "#!/bin/sh\necho \"$@\"\nexit 1\n");
+        assertTrue(getent.toFile().setExecutable(true) && snmpget.toFile().setExecutable(true));
+        String path = "PATH=" + bin + ":" + System.getenv("PATH");
+
+        Tool check = Tool.run("env", path, PLUGIN.toString(), "-H", "shop.test:1162");
+
+        assertTrue(check.out().contains(" udp6:[::1]:1162 "), check.out());
+    }
+
+    @Test
     void warningOfAPackageInMaintenanceCounts() throws Exception {
         awa.report(
                 problem(ProblemCode.PACKAGE_NOT_RUNNING, Severity.WARNING, "package db"),
