@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class AllProblems {
     private static volatile String mode = "info";
 
-    public static void main(String[] args) {
+    public static void main(String[] args) throws Exception {
         var awa = new FakeAwa("demo", "web-1");
         ClusterStatus empty = awa.status();
         List.of("offline", "suspect", "left").forEach(state -> awa.nodes().add("node-" + state, "127.0.0.1", 7801));
@@ -36,10 +36,17 @@ final class AllProblems {
                 .map(key -> new Setting(key, "", "test", false, ""))
                 .toList());
         new SnmpExtension().open(context);
-        new JmxExtension().open(context);
+        AutoCloseable beans = new JmxExtension().open(context);
         Stream.of(ProblemCode.values()).forEach(code -> System.out.println("CODE " + code.word()));
         System.out.println("READY");
-        new Scanner(System.in).forEachRemaining(word -> mode = word);
+        for (var input = new Scanner(System.in); input.hasNext(); ) {
+            String word = input.next();
+            if (word.equals("undeployed")) {
+                beans.close();
+            } else {
+                mode = word;
+            }
+        }
     }
 
     private static ClusterStatus withSubjects(ClusterStatus status) {

@@ -86,4 +86,9 @@ show("no-quorum")
 for kind in TEMPLATES:
     assert ["no quorum" in name for name in open_problems(kind)] == [True], open_problems(kind)
 print("one alarm for a lost quorum and its cause")
+
+show("empty")
+show("undeployed")
+wait("an alarm for a JVM without AWA", lambda: open_problems("JMX") == ["AWA: the JVM answers, but AWA does not run in it"], 60)
+print("one alarm for a JVM without AWA")
 shutil.rmtree(lab.work, ignore_errors=True)

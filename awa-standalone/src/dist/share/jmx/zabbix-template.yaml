@@ -85,6 +85,24 @@ zabbix_export:
               expression: 'nodata(/AWA by JMX/awa.problem.count,3m)=1 and "{$AWA.PROBLEMS}"<>"own"'
               name: 'AWA: the JMX port does not answer'
               priority: WARNING
+        - uuid: bc426da1295b4e6cac107983b36e3cc6
+          name: 'AWA: nodes in this process'
+          type: JMX
+          key: 'jmx.get[beans,"io.arewealive:type=Cluster,*"]'
+          delay: 30s
+          jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
+          username: '{$AWA.JMX.USER}'
+          password: '{$AWA.JMX.PASSWORD}'
+          description: '0 if the JVM runs without AWA, as after the application was undeployed.'
+          preprocessing:
+            - type: JAVASCRIPT
+              parameters:
+                - 'return JSON.parse(value).length;'
+          triggers:
+            - uuid: 0c5f1f4410f04aeea02e9cb53bbb6811
+              expression: 'count(/AWA by JMX/jmx.get[beans,"io.arewealive:type=Cluster,*"],#6,"eq","0")=6 and "{$AWA.PROBLEMS}"<>"own"'
+              name: 'AWA: the JVM answers, but AWA does not run in it'
+              priority: WARNING
       discovery_rules:
         - uuid: 166b980adbab48e1abc2c60eddd03aa9
           name: 'AWA: codes of problems'
