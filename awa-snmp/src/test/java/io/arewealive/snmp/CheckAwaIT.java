@@ -385,6 +385,16 @@ class CheckAwaIT {
         assertTrue(check.out().contains(" udp6:[::1]:1162 "), check.out());
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 1"})
+    void maintenanceExcusesAServiceThatIsUnknownWithoutAQuorum(boolean quorum, int exitCode) throws Exception {
+        awa.updateStatus(awa.status().nodes(), quorum);
+        awa.set(Section.SERVICES, List.of(Examples.shop(StateCode.UNKNOWN, "")));
+        awa.report(problem(ProblemCode.MAINTENANCE, Severity.INFO, "cluster"));
+
+        assertEquals(exitCode, check("127.0.0.1:" + port, "--service shop").exitCode());
+    }
+
     @Test
     void warningOfAPackageInMaintenanceCounts() throws Exception {
         awa.report(
