@@ -38,8 +38,7 @@ public final class LeaderFailoverBenchmark {
     }
 
     public void measureCrashes() throws IOException, InterruptedException {
-        var crash =
-                scenario(MeasurementNames.SERVICE_CRASH_FAILOVER, context.rounds() * 2, (i, process) -> process.kill());
+        var crash = scenario(MeasurementNames.SERVICE_CRASH_FAILOVER, context.rounds(), (i, process) -> process.kill());
         var shortCrash =
                 scenario(MeasurementNames.SERVICE_CRASH_FAILOVER, reducedRounds(), (i, process) -> process.kill());
         measureAwa(crash);

@@ -66,12 +66,13 @@ public record BenchmarkOptions(
             values.put(key, pair[1]);
         }
         String only = values.getOrDefault("only", "");
+        boolean isHeadline = List.of(only.split(",", -1)).contains("headline");
         return new BenchmarkOptions(
                 Path.of(args[0]).toAbsolutePath(),
                 Path.of(args[1]).toAbsolutePath(),
                 only.isEmpty() ? BenchmarkType.defaults() : BenchmarkType.parse(only),
-                parseProfiles(values.getOrDefault("profile", "default,fast")),
-                parseNumber(values, "rounds", 10),
+                parseProfiles(values.getOrDefault("profile", isHeadline ? "default" : "default,fast")),
+                parseNumber(values, "rounds", isHeadline ? 3 : 10),
                 Duration.ofSeconds(parseNumber(values, "idle", 60)),
                 Duration.ofMinutes(parseNumber(values, "busy", 10)),
                 parseNumber(values, "busy-servers", 3),

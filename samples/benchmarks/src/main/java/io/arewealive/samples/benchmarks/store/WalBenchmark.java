@@ -64,9 +64,11 @@ public final class WalBenchmark {
             measureRounds(MeasurementNames.WAL_JOB + size, WARM_UP, context.rounds())
                     .report(context.report(), profile);
             cluster.executeOnAll(DAILY);
-            measureSteady(MeasurementNames.WAL_IDLE + size).report(context.report(), profile);
+            measureRounds(MeasurementNames.WAL_IDLE + size, SETTLING, context.rounds())
+                    .report(context.report(), profile);
             cluster.executeOnAll("lead 1");
-            measureSteady(MeasurementNames.WAL_TASK + size).report(context.report(), profile);
+            measureRounds(MeasurementNames.WAL_TASK + size, SETTLING, context.rounds())
+                    .report(context.report(), profile);
         }
     }
 

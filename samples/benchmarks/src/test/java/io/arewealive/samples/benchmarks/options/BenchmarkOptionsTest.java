@@ -47,4 +47,16 @@ class BenchmarkOptionsTest {
             assertTrue(refusal.getMessage().endsWith(form), refusal::getMessage);
         });
     }
+
+    @Test
+    void headlineIsShortUnlessMoreIsAskedFor() {
+        BenchmarkOptions options = BenchmarkOptions.parse("awa", "peers", "--only=headline");
+
+        assertEquals(List.of("default"), options.profiles());
+        assertEquals(3, options.rounds());
+        assertEquals(
+                5,
+                BenchmarkOptions.parse("awa", "peers", "--only=headline", "--rounds=5")
+                        .rounds());
+    }
 }
