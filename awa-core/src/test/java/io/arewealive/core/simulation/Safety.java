@@ -115,6 +115,7 @@ final class Safety {
     private void checkAlone(SimHost host) {
         simulation.trace.reached("one of a pair decides alone", true);
         assertTrue(host.raft().lastIndex() >= furthest.get(host.epoch).applied(), "alone without all writes");
+        assertTrue(simulation.cluster.witness.orElseThrow().hasConfirmed(host), "alone without a confirmed write");
         simulation
                 .cluster
                 .witness

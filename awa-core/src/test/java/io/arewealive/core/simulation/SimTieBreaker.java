@@ -1,11 +1,14 @@
 package io.arewealive.core.simulation;
 
+import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.TieBreakerAnswer;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -21,17 +24,30 @@ public final class SimTieBreaker extends SimStorage {
 
     private final List<Optional<TieBreakerRecord>> backups = new ArrayList<>(List.of(record));
 
+    /** The starts of the hosts whose latest write is confirmed. */
+    private final Map<SimHost, IncarnationHistory> confirmed = new HashMap<>();
+
     public SimTieBreaker(long seed) {
         super(seed);
     }
 
     void request(LocalCluster cluster, SimHost host, Effect.QueryTieBreaker query) {
         Optional<TieBreakerRecord> write = query.newRecord();
+        IncarnationHistory starts = host.starts;
+        write.ifPresent(any -> confirmed.remove(host));
         Supplier<TieBreakerAnswer> request = () -> write.map(this::write).orElseGet(() -> read(host));
         call(cluster, host, write.isPresent(), request, new TieBreakerAnswer.Failed("no answer"), answer -> {
-            write.filter(any -> answer instanceof TieBreakerAnswer.Written).ifPresent(host::seenRecord);
+            write.filter(any -> answer instanceof TieBreakerAnswer.Written).ifPresent(written -> {
+                host.seenRecord(written);
+                confirmed.put(host, starts);
+            });
             return new Input.TieBreakerAnswered(query.request(), answer);
         });
+    }
+
+    /** Otherwise an earlier write may still be in transit, and let the other node decide. */
+    boolean hasConfirmed(SimHost host) {
+        return host.starts.equals(confirmed.get(host));
     }
 
     private TieBreakerAnswer read(SimHost host) {
