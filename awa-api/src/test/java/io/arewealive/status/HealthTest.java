@@ -48,6 +48,7 @@ class HealthTest {
         assertEquals(Health.CRITICAL, Health.of(Statuses.cluster(List.of(up, down), true, false)));
         var whole = List.of(Statuses.inMaintenance(up, true), Statuses.inMaintenance(down, true));
         assertEquals(Health.OK, Health.of(Statuses.cluster(whole, false, false)));
+        assertEquals(Health.OK, Health.of(Statuses.cluster(List.of(whole.get(0), down), false, false)));
     }
 
     @ParameterizedTest

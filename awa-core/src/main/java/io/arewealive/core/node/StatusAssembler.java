@@ -254,6 +254,7 @@ final class StatusAssembler {
         List<Problem> problems = new ArrayList<>(status.problems());
         RecordSnapshot now = records.snapshot();
         problems.replaceAll(each -> PackageProblems.explainFenced(each, now, status));
+        problems.removeIf(each -> PackageProblems.isSuperseded(each, now, status));
         problems.addAll(added);
 
         problems.sort(Comparator.comparing(Problem::severity).reversed());

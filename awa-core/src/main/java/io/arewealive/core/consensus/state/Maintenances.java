@@ -43,14 +43,17 @@ public final class Maintenances {
     }
 
     /**
-     * Returns the maintenance window that applies to a node at this time. If both the node and the whole cluster have one, its own
+     * Returns the maintenance window that applies to a node at this time. If both the node and the whole cluster have one, the longer one
      * applies.
      */
     public Optional<MaintenanceWindow> of(NodeId node, long timeMillis) {
-        return Optional.ofNullable(nodes.get(node))
-                .filter(window -> window.isActive(timeMillis))
-                .map(window -> window.toPublicWindow(false))
-                .or(() -> ofCluster(timeMillis));
+        Optional<Window> own = Optional.ofNullable(nodes.get(node)).filter(window -> window.isActive(timeMillis));
+        Optional<Window> whole = cluster.filter(window -> window.isActive(timeMillis));
+        boolean ownIsLonger = own.isPresent()
+                && (whole.isEmpty() || own.get().untilMillis() > whole.get().untilMillis());
+        return ownIsLonger
+                ? own.map(window -> window.toPublicWindow(false))
+                : whole.map(window -> window.toPublicWindow(true));
     }
 
     /** Returns the maintenance window of the whole cluster at this time. */

@@ -128,6 +128,15 @@ public final class PackageProblems {
                 : problem;
     }
 
+    /** Returns whether the records overrule the warning of crashes, which the loop derives from events alone. */
+    public static boolean isSuperseded(Problem problem, RecordSnapshot records, ClusterStatus status) {
+        return problem.code() == ProblemCode.PACKAGE_FAILED
+                && PackageRecords.names(records).stream()
+                        .filter(name -> problem.subject().equals("package " + name))
+                        .map(name -> new PackageView(name, records, status, status.takenAt()))
+                        .allMatch(PackageView::isInMaintenance);
+    }
+
     /** Reminds operators that the last {@code awa package move} still applies. */
     private static Optional<Problem> bound(PackageStatus each, RecordSnapshot records, Wording wording) {
         return PackageRecords.desiredState(each.name(), records)

@@ -188,7 +188,9 @@ public record ActionsSnapshot(
                         .anyMatch(each -> condition.appliesTo(
                                         each.getKey(), each.getValue().info().host())
                                 && !(isRunning(condition) && isStopped.test(each.getKey()))
-                                && each.getValue().code().text().equals(condition.state()))
+                                && (isRunning(condition)
+                                        ? ServiceRecord.responds(each.getValue().code())
+                                        : each.getValue().code().text().equals(condition.state())))
                 || (condition.level() == Level.INSTANCES && isRunning(condition) && isNodeAt(condition.ip()));
     }
 

@@ -1,13 +1,17 @@
 package io.arewealive.core.failover.packages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.failover.PackageChange;
+import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -98,5 +102,20 @@ class FailingStartTest {
         broken.isInMaintenance = true;
         cluster.run(1);
         assertEquals(List.of(), cluster.alarms());
+    }
+
+    @Test
+    void warningOfCrashesNeedsAPackageThatIsNotInMaintenance() {
+        var crashes = new Problem(
+                ProblemCode.PACKAGE_FAILED, Severity.WARNING, "package db", "it has crashed", "see its log");
+        BooleanSupplier isSuperseded = () -> PackageProblems.isSuperseded(
+                crashes, cluster.records(), cluster.view().status());
+        assertTrue(isSuperseded.getAsBoolean());
+
+        cluster.define(Map.of());
+        assertFalse(isSuperseded.getAsBoolean());
+
+        cluster.beginMaintenance(60);
+        assertTrue(isSuperseded.getAsBoolean());
     }
 }

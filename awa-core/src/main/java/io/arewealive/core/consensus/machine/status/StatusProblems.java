@@ -59,6 +59,7 @@ public final class StatusProblems {
     private final RedundancyReport redundancyReport;
     private final CapacityCheck capacityCheck;
     private final InstanceProblems instanceProblems;
+    private final PackageCrashes packageCrashes = new PackageCrashes();
     private final Replication replication;
     private final KeyExpiry keyExpiry = new KeyExpiry();
 
@@ -105,6 +106,7 @@ public final class StatusProblems {
         boolean isMismatched = ownMismatch().isPresent(); // only once, because it visits all nodes
         nodes.forEach(node -> addNodeProblems(node, isMismatched, found));
         instanceProblems.addTo(found, nodes);
+        packageCrashes.addTo(found, context.state().events(), Instant.ofEpochMilli(context.wallMillis()));
         addSettingProblems(found);
         List<Problem> all = inMaintenance(found, nodes);
         all.sort(Comparator.comparing(Problem::severity).reversed());

@@ -1,0 +1,68 @@
+package io.arewealive.core.consensus.machine.status;
+
+import io.arewealive.core.consensus.state.EventLog;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventType;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reports packages that fail again and again, although they run whenever a console polls. Called from the node's loop only. */
+final class PackageCrashes {
+    private static final int MIN_CRASHES = 3;
+    private static final Set<String> FAILED = Set.of("failing", "failed");
+    private static final Set<String> RUNNING = Set.of("running", "degraded");
+
+    /** When each package that runs now has failed after a successful start. */
+    private final Map<String, List<Instant>> crashes = new TreeMap<>();
+
+    private long evaluatedEvent;
+
+    void addTo(List<Problem> found, EventLog events, Instant now) {
+        if (events.lastNumber() != evaluatedEvent) {
+            if (events.lastNumber() < evaluatedEvent
+                    || events.after(evaluatedEvent).stream().anyMatch(event -> event.type() == EventType.PACKAGE)) {
+                evaluate(events.after(0));
+            }
+            evaluatedEvent = events.lastNumber();
+        }
+        crashes.forEach((name, times) -> {
+            long count = times.stream()
+                    .filter(now.minus(LostInstances.SHOWN)::isBefore)
+                    .count();
+            if (count >= MIN_CRASHES) {
+                found.add(new Problem(
+                        ProblemCode.PACKAGE_FAILED,
+                        Severity.WARNING,
+                        "package " + name,
+                        "it has crashed " + count + " times within " + LostInstances.SHOWN.toMinutes() + " minutes",
+                        "see its events and its log; this warning ends when it runs steadily"));
+            }
+        });
+    }
+
+    private void evaluate(List<Event> events) {
+        crashes.clear();
+        Map<String, String> states = new HashMap<>();
+        for (Event event : events) {
+            if (event.type() == EventType.PACKAGE) {
+                String former = states.getOrDefault(event.subject(), "");
+                String state = event.details().getOrDefault("state", former);
+                states.put(event.subject(), state);
+                if (RUNNING.contains(former) && FAILED.contains(state)) {
+                    crashes.computeIfAbsent(event.subject(), name -> new ArrayList<>())
+                            .add(event.time());
+                }
+            }
+        }
+        // Other states have problems of their own.
+        crashes.keySet().removeIf(name -> !"running".equals(states.get(name)));
+    }
+}
