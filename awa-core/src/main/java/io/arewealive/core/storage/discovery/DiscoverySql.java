@@ -8,9 +8,13 @@ record DiscoverySql(DatabaseProduct product) {
     private static final String ORACLE_ROW =
             "SELECT CAST(? AS VARCHAR(128)), CAST(? AS VARCHAR(64)), CAST(? AS NUMERIC(18)), CAST(? AS VARCHAR(4000)) FROM dual";
 
-    /** Returns the statement with which a node creates the table. */
+    /**
+     * Returns the statement with which a node creates the table. With room for one more row in each page, PostgreSQL keeps the head of the log in its
+     * page, and logs only what has changed.
+     */
     String createTable() {
-        return "CREATE TABLE " + definition();
+        return "CREATE TABLE " + definition()
+                + (product == DatabaseProduct.POSTGRESQL ? " WITH (fillfactor = 70)" : "");
     }
 
     /** SQL Server has no {@code IF NOT EXISTS}, and Oracle only in recent versions. */

@@ -94,4 +94,18 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
             assertEquals(given, real.getNetworkTimeout());
         }
     }
+
+    @Test
+    void createsTheTableWithRoomForUpdates() throws SQLException {
+        execute("DROP TABLE IF EXISTS awa_discovery");
+        new DiscoveryTable(database("awa"), "roomy", true).list();
+
+        try (Connection connection = database("awa").getConnection();
+                var statement = connection.createStatement();
+                var result = statement.executeQuery(
+                        "SELECT reloptions FROM pg_class WHERE oid = 'awa_discovery'::regclass")) {
+            assertTrue(result.next());
+            assertEquals("{fillfactor=70}", result.getString(1));
+        }
+    }
 }
