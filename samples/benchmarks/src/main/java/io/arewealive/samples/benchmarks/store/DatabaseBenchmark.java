@@ -15,7 +15,7 @@ public final class DatabaseBenchmark {
     private static final int CLIENTS = 64;
     private static final int OPERATIONS = 30_000;
     private static final int SINGLE_CLIENT_OPERATIONS = 2_000;
-    private static final int WARM_UP = 200_000;
+    private static final int WARM_UP = 300_000;
 
     private final BenchmarkContext context;
     private final List<CommandProcess> nodes = new ArrayList<>();
