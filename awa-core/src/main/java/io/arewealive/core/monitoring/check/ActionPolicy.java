@@ -83,4 +83,11 @@ record ActionPolicy(String cluster, ExecSettings settings, Supplier<List<PublicK
             return false;
         }
     }
+
+    Duration longestNamedCommand() {
+        return settings.commands().stream()
+                .map(NamedCommand::timeout)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+    }
 }

@@ -10,9 +10,7 @@ import io.arewealive.core.monitoring.probe.ProbeContext;
 import io.arewealive.core.monitoring.probe.ProbeTypes;
 import io.arewealive.core.monitoring.probe.TimedProbe;
 import io.arewealive.core.process.ExitDescriptions;
-import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.exec.Execution;
-import io.arewealive.exec.NamedCommand;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.StateCode;
@@ -78,14 +76,10 @@ final class CheckRunner {
     }
 
     /** Returns the sum of the time limits of all steps of a check and its repair, with a margin. */
-    static Duration longestRun(CheckDefinition check, ExecSettings exec) {
-        Duration named = exec.commands().stream()
-                .map(NamedCommand::timeout)
-                .max(Duration::compareTo)
-                .orElse(Duration.ZERO);
+    Duration longestRun(CheckDefinition check) {
         return check.timeout()
                 .multipliedBy(2 + MAX_RECHECKS + ACTION_TIMEOUT_FACTOR)
-                .plus(named)
+                .plus(policy.longestNamedCommand())
                 .plusMinutes(1);
     }
 

@@ -43,7 +43,6 @@ public final class CheckService implements AutoCloseable {
     private final Threads threads;
     private final ControllerContext context;
     private final ProbeTypes kinds;
-    private final ExecSettings exec;
     private final CheckDistributor distributor;
     private final CheckRunner runner;
     private final CheckReceiver receiver;
@@ -76,7 +75,6 @@ public final class CheckService implements AutoCloseable {
         this.threads = threads;
         this.context = context;
         this.kinds = kinds;
-        this.exec = rules.exec();
         this.executor = new ElasticExecutor(threads.factory("awa-check-" + threads.node()), MAX_THREADS, MAX_QUEUED);
         this.probeThreads = new ElasticExecutor(threads.factory("awa-check-probe-" + threads.node()), MAX_PROBES, 0);
         this.clock = new ScheduledThreadPoolExecutor(1, threads.factory("awa-checks-" + threads.node()));
@@ -123,10 +121,6 @@ public final class CheckService implements AutoCloseable {
     /** Returns the name in the node table, which an operator may have changed since the start. */
     String nodeName() {
         return context.snapshot().get().status().viewer();
-    }
-
-    Duration longestRun(CheckDefinition check) {
-        return CheckRunner.longestRun(check, exec);
     }
 
     /** Returns the runner of checks on this node, for scheduled checks. */

@@ -48,7 +48,6 @@ public final class ScheduledChecks implements DefinitionSource {
     public ScheduledChecks(CheckService checkService, Threads threads, String host) {
         this.threads = threads;
         this.checkService = checkService;
-
         this.host = host;
     }
 
@@ -168,7 +167,7 @@ public final class ScheduledChecks implements DefinitionSource {
                 service,
                 (now, timeout) -> finding(checkService.runner().run(check, batch(scheduled, now))),
                 Map.of(),
-                checkService.longestRun(check),
+                checkService.runner().longestRun(check),
                 "");
     }
 

@@ -18,7 +18,8 @@ import java.util.TreeSet;
  * @param service its description and probe schedule
  * @param probe determines its state
  * @param actions the actions that this node can run, by their names in commands
- * @param actionTimeout the maximum time until the service responds, or stops responding, after an action
+ * @param actionTimeout the maximum time until the service responds, or stops responding, after an action; for a check, the
+ *     {@link #probeTimeout}
  * @param fingerprint identifies the probe settings, for comparison with other nodes; may be empty
  */
 public record ServiceDefinition(

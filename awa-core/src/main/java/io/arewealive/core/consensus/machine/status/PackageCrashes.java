@@ -27,10 +27,7 @@ final class PackageCrashes {
 
     void addTo(List<Problem> found, EventLog events, Instant now) {
         if (events.lastNumber() != evaluatedEvent) {
-            if (events.lastNumber() < evaluatedEvent
-                    || events.after(evaluatedEvent).stream().anyMatch(event -> event.type() == EventType.PACKAGE)) {
-                evaluate(events.after(0));
-            }
+            evaluate(events.after(0));
             evaluatedEvent = events.lastNumber();
         }
         crashes.forEach((name, times) -> {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides whether and how this node competes for a package. Every node evaluates the same records.
@@ -137,8 +138,12 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return isInMaintenance(name) || group(name).stream().anyMatch(each -> isInMaintenance(each) && isHere(each));
     }
 
+    private Stream<String> readyNodes(String name) {
+        return packages.candidates(name).stream().filter(node -> isReadyFor(name, node));
+    }
+
     private boolean hasReadyNode(String name) {
-        return packages.candidates(name).stream().anyMatch(node -> isReadyFor(name, node));
+        return readyNodes(name).findAny().isPresent();
     }
 
     /** Returns whether all packages run that must run before this one. */
@@ -218,10 +223,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 .toList();
         return cutOff.isEmpty() || group(name).stream().anyMatch(this::isInMaintenance)
                 ? List.of()
-                : packages.candidates(name).stream()
-                        .filter(node -> isReadyFor(name, node)
-                                && cutOff.stream()
-                                        .allMatch(each -> packages.reportsLink(each, node, HostFacts.Link.UP)))
+                : readyNodes(name)
+                        .filter(node ->
+                                cutOff.stream().allMatch(each -> packages.reportsLink(each, node, HostFacts.Link.UP)))
                         .sorted()
                         .toList();
     }
@@ -247,8 +251,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 .skip(1)
                 .filter(other ->
                         !isHere(other) && (!canRun.test(other) || packages.reportsDefect(other, packages.self())))
-                .filter(other -> packages.candidates(name).stream()
-                        .anyMatch(node -> isReadyFor(name, node) && !packages.reportsDefect(other, node)))
+                .filter(other -> readyNodes(name).anyMatch(node -> !packages.reportsDefect(other, node)))
                 .findFirst()
                 .map(other -> new Move(other + " cannot run here", UNUSABLE_DELAY, FAILURE_PAUSE));
     }
