@@ -24,7 +24,7 @@ public final class JobBenchmark {
     private record Load(String prefix, int jobs, Duration period) {}
 
     private static final Load THOUSAND = new Load(MeasurementNames.JOBS_1_000, 1_000, Duration.ofSeconds(5));
-    private static final Load TEN_THOUSAND = new Load(MeasurementNames.JOBS_10_000, 10_000, Duration.ofSeconds(15));
+    private static final Load TEN_THOUSAND = new Load(MeasurementNames.JOBS_10_000, 10_000, Duration.ofSeconds(30));
 
     /** The CPU time is read this long before a due time, so that reading it delays no job. */
     private static final Duration MARGIN = Duration.ofMillis(500);

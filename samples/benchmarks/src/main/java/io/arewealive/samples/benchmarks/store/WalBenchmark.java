@@ -58,6 +58,10 @@ public final class WalBenchmark {
     }
 
     private void measureAwa(int size, String profile) throws IOException, InterruptedException, SQLException {
+        // The WAL depends on the options of the table and on its free space, so each version creates its own.
+        try (var pool = Postgres.pool()) {
+            Postgres.execute(pool, "DROP TABLE IF EXISTS awa_discovery");
+        }
         try (var cluster = new ServiceCluster(context, size)) {
             cluster.startWithDatabase(profile);
             cluster.executeOnAll(EACH_SECOND);
