@@ -3,16 +3,21 @@ package io.arewealive.core.storage.database;
 import io.arewealive.core.base.values.LoginLimits;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** A connection whose requests have time limits. Closing it restores its settings, because it may belong to a pool of the host application. */
 public final class LimitedConnection implements AutoCloseable {
     private static final int QUERY_TIMEOUT_SECONDS = 2;
     private static final String QUERY_CANCELED = "57014";
+
+    /** A session may have turned warnings off. This setting ends with the transaction, so it does not affect other users of the connection. */
+    private static final String SHOW_WARNINGS = " RETURNING set_config('client_min_messages', 'warning', true)";
 
     private final Connection connection;
     private final OptionalInt networkTimeout;
@@ -71,19 +76,37 @@ public final class LimitedConnection implements AutoCloseable {
         return statement;
     }
 
+    /** Prepares an INSERT, UPDATE or DELETE for {@link #changesRow}. */
+    public PreparedStatement prepareWrite(String sql) throws SQLException {
+        return prepare(isPostgres() ? sql + SHOW_WARNINGS : sql);
+    }
+
+    /** Executes a write, and returns whether it has changed one row. */
+    public boolean changesRow(PreparedStatement write) throws SQLException {
+        if (!isPostgres()) {
+            return write.executeUpdate() == 1;
+        }
+        try (ResultSet rows = write.executeQuery()) {
+            requireReplicated(write.getWarnings());
+            return rows.next() && !rows.next();
+        }
+    }
+
+    private boolean isPostgres() throws SQLException {
+        return product() == DatabaseProduct.POSTGRESQL;
+    }
+
     /**
-     * Executes a write, and returns whether it has changed one row. If the time limit cancels the wait for a synchronous standby, PostgreSQL reports
-     * success with a warning, although a failover would lose the write. This method fails instead.
+     * If the time limit or an operator cancels the wait for a synchronous standby, PostgreSQL reports success with a warning, although a failover
+     * would lose the write. This method fails instead.
      */
-    public static boolean changesRow(PreparedStatement write) throws SQLException {
-        int rows = write.executeUpdate();
-        for (SQLWarning warning = write.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+    private static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
+        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
             if (isOfReplication(warning)) {
                 throw new SQLTimeoutException(
                         "the synchronous standby has not confirmed a write in time", QUERY_CANCELED, warning);
             }
         }
-        return rows == 1;
     }
 
     /** The warning has no SQL state of its own, and its text may be translated. The usual driver reveals its origin. */
@@ -108,7 +131,7 @@ public final class LimitedConnection implements AutoCloseable {
 
     /** Lets PostgreSQL end the current transaction, and so release its locks, if this host is lost in the middle of it. */
     public void limitTransaction() throws SQLException {
-        if (!connection.getAutoCommit() && product() == DatabaseProduct.POSTGRESQL) {
+        if (!connection.getAutoCommit() && isPostgres()) {
             try (PreparedStatement limit = prepare(
                     "SET LOCAL idle_in_transaction_session_timeout = " + LoginLimits.RESPONSE_TIMEOUT.toMillis())) {
                 limit.execute();
@@ -120,7 +143,9 @@ public final class LimitedConnection implements AutoCloseable {
     public void endTransaction(boolean commit) throws SQLException {
         if (!connection.getAutoCommit()) {
             if (commit) {
+                connection.clearWarnings();
                 connection.commit();
+                requireReplicated(connection.getWarnings());
             } else {
                 connection.rollback();
             }

@@ -16,6 +16,9 @@ public interface TableQuery<T> {
     /** A pooler has passed a prepared statement to a session of PostgreSQL that has one of that name. */
     String DUPLICATE_STATEMENT = "42P05";
 
+    /** The same with a session that lacks the statement. */
+    String UNKNOWN_STATEMENT = "26000";
+
     /** Runs the query. */
     T run() throws SQLException;
 
@@ -77,5 +80,16 @@ public interface TableQuery<T> {
         } catch (SQLException e) {
             reason.addSuppressed(e); // the connection is broken
         }
+    }
+
+    /** Adds the remedy to a failure that a pooler has caused, because the text of PostgreSQL does not mention the pooler. */
+    static SQLException explained(SQLException e) {
+        return DUPLICATE_STATEMENT.equals(e.getSQLState()) || UNKNOWN_STATEMENT.equals(e.getSQLState())
+                ? new SQLException(
+                        FailureText.firstLine(e)
+                                + "; behind a pooler such as PgBouncer, add prepareThreshold=0 to the JDBC URL",
+                        e.getSQLState(),
+                        e)
+                : e;
     }
 }

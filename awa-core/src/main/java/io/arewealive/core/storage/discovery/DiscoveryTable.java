@@ -119,7 +119,10 @@ public final class DiscoveryTable {
     private <T> T use(Connections.Work<T> work) throws SQLException {
         try {
             return database.use(work);
-        } catch (SQLException | RuntimeException e) {
+        } catch (SQLException e) {
+            uniqueness.doubt();
+            throw TableQuery.explained(e);
+        } catch (RuntimeException e) {
             uniqueness.doubt();
             throw e;
         }
@@ -252,7 +255,7 @@ public final class DiscoveryTable {
     private boolean apply(LimitedConnection connection, RowChange change) throws SQLException {
         boolean exists = change.expectedRevision() != RowChange.ABSENT;
         String write = exists ? UPDATE : INSERT;
-        try (PreparedStatement statement = connection.prepare(change.next().isPresent() ? write : DELETE)) {
+        try (PreparedStatement statement = connection.prepareWrite(change.next().isPresent() ? write : DELETE)) {
             int index = 0;
             if (change.next().isPresent()) {
                 statement.setLong(++index, change.next().get().revision());
@@ -263,7 +266,7 @@ public final class DiscoveryTable {
             if (exists) {
                 statement.setLong(++index, change.expectedRevision());
             }
-            return LimitedConnection.changesRow(statement);
+            return connection.changesRow(statement);
         }
     }
 }

@@ -43,13 +43,21 @@ final class DatabaseTieBreaker implements TieBreaker {
     public Reading read(UUID clusterId) throws SQLException {
         boolean isFresh = !(connections instanceof KeptConnection kept && kept.isOpen());
         try {
-            return connections.use(connection -> readOrMark(connection, clusterId));
+            return use(connection -> readOrMark(connection, clusterId));
         } catch (SQLException e) {
             if (isFresh) {
                 throw e;
             }
             // The open connection had ended while it was not used.
-            return connections.use(connection -> readOrMark(connection, clusterId));
+            return use(connection -> readOrMark(connection, clusterId));
+        }
+    }
+
+    private <T> T use(Connections.Work<T> work) throws SQLException {
+        try {
+            return connections.use(work);
+        } catch (SQLException e) {
+            throw TableQuery.explained(e);
         }
     }
 
@@ -103,13 +111,13 @@ final class DatabaseTieBreaker implements TieBreaker {
 
     @Override
     public boolean write(UUID clusterId, TieBreakerRecord next) throws SQLException {
-        return connections.use(connection -> {
-            try (PreparedStatement update = connection.prepare(WRITE)) {
+        return use(connection -> {
+            try (PreparedStatement update = connection.prepareWrite(WRITE)) {
                 update.setLong(1, next.number());
                 update.setString(2, next.text());
                 update.setString(3, clusterId.toString());
                 update.setLong(4, next.number() - 1);
-                boolean isDone = LimitedConnection.changesRow(update);
+                boolean isDone = connection.changesRow(update);
                 connection.endTransaction(true);
                 return isDone;
             }

@@ -1,11 +1,15 @@
 package io.arewealive.core.storage.discovery;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.LogAnswer;
 import io.arewealive.core.consensus.discovery.LogRequest;
+import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.LogWrite;
@@ -14,8 +18,13 @@ import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -23,8 +32,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
 import org.mockito.Mockito;
+import org.postgresql.PGConnection;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @EnabledOnOs(OS.LINUX)
@@ -59,24 +70,79 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
     }
 
     /** PostgreSQL answers a cancelled wait for its standby with success, and then shows the row to readers. */
-    @Test
-    void confirmsNoWriteThatTheSynchronousStandbyLacks() throws SQLException {
-        var table = new DiscoveryTable(database("awa"), "replicated", true);
+    @ParameterizedTest
+    @ValueSource(strings = {"notice", "error"})
+    void confirmsNoWriteThatTheSynchronousStandbyLacks(String messageLevel) throws SQLException {
+        var table = new DiscoveryTable(withMessageLevel(messageLevel), "replicated-" + messageLevel, true);
         table.list();
         var write =
                 new LogRequest.Write(new LogWrite(0, LogHead.blank(5, UUID.randomUUID(), Epoch.FIRST, 0), Map.of()));
 
-        execute("ALTER SYSTEM SET synchronous_standby_names = 'absent'", "SELECT pg_reload_conf()", "CHECKPOINT");
+        setStandby("absent");
         try {
             String message =
                     assertThrows(SQLException.class, () -> table.execute(write)).getMessage();
             assertTrue(message.contains("not confirmed"), message);
             assertThrows(SQLException.class, () -> table.execute(write), "a repetition");
         } finally {
-            execute("ALTER SYSTEM RESET synchronous_standby_names", "SELECT pg_reload_conf()", "CHECKPOINT");
+            setStandby("");
         }
 
         assertEquals(new LogAnswer.Done(true), table.execute(write));
+    }
+
+    @Test
+    void confirmsNoTransactionWhoseWaitForTheStandbyAnOperatorCancels() throws SQLException {
+        var table = new DiscoveryTable(withMessageLevel("error"), "cancelled", true);
+        table.list();
+        var change = new FutureTask<>(() -> table.change(List.of(
+                RowChange.put(RowChange.ABSENT, new DiscoveryRow("a", 1, "content")),
+                RowChange.put(RowChange.ABSENT, new DiscoveryRow("b", 1, "content")))));
+
+        setStandby("absent");
+        try {
+            new Thread(change).start();
+            await().atMost(1, TimeUnit.MINUTES).until(() -> {
+                execute("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+                return change.isDone();
+            });
+        } finally {
+            setStandby("");
+        }
+
+        assertInstanceOf(
+                SQLException.class,
+                assertThrows(ExecutionException.class, change::get).getCause());
+    }
+
+    private DataSource withMessageLevel(String level) throws SQLException {
+        var source = (PGSimpleDataSource) database("awa");
+        source.setOptions("-c client_min_messages=" + level);
+        return source;
+    }
+
+    /** The checkpoint makes sure that the server has read the setting. */
+    private void setStandby(String name) throws SQLException {
+        execute("ALTER SYSTEM SET synchronous_standby_names = '" + name + "'", "SELECT pg_reload_conf()", "CHECKPOINT");
+    }
+
+    /** Behind a pooler, a session has the prepared statements of other clients. */
+    @Test
+    void namesTheRemedyForPreparedStatementsThatCollide() throws SQLException {
+        DataSource source = database("awa");
+        new DiscoveryTable(source, "pooled", true).list();
+        try (Connection shared = source.getConnection();
+                Statement other = shared.createStatement()) {
+            other.execute("PREPARE \"S_1\" AS SELECT 1");
+            shared.unwrap(PGConnection.class).setPrepareThreshold(1);
+            DataSource pooler = Mockito.mock(DataSource.class);
+            Mockito.when(pooler.getConnection()).thenReturn(shared);
+
+            String message = assertThrows(SQLException.class, new DiscoveryTable(pooler, "pooled", true)::list)
+                    .getMessage();
+
+            assertTrue(message.contains("already exists; behind a pooler"), message);
+        }
     }
 
     @ParameterizedTest
