@@ -16,8 +16,12 @@ public final class LimitedConnection implements AutoCloseable {
     private static final int QUERY_TIMEOUT_SECONDS = 2;
     private static final String QUERY_CANCELED = "57014";
 
-    /** A session may have turned warnings off. This setting ends with the transaction, so it does not affect other users of the connection. */
-    private static final String SHOW_WARNINGS = " RETURNING set_config('client_min_messages', 'warning', true)";
+    /**
+     * A session may have turned off warnings, or the wait for the disk. These settings end with the transaction, so they do not affect other users of
+     * the connection.
+     */
+    private static final String DURABLY = " RETURNING set_config('client_min_messages', 'warning', true),"
+            + " CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'local', true) END";
 
     private final Connection connection;
     private final OptionalInt networkTimeout;
@@ -78,7 +82,7 @@ public final class LimitedConnection implements AutoCloseable {
 
     /** Prepares an INSERT, UPDATE or DELETE for {@link #changesRow}. */
     public PreparedStatement prepareWrite(String sql) throws SQLException {
-        return prepare(isPostgres() ? sql + SHOW_WARNINGS : sql);
+        return prepare(isPostgres() ? sql + DURABLY : sql);
     }
 
     /** Executes a write, and returns whether it has changed one row. */

@@ -19,6 +19,9 @@ public interface TableQuery<T> {
     /** The same with a session that lacks the statement. */
     String UNKNOWN_STATEMENT = "26000";
 
+    /** In PostgreSQL, the table exists, but the user may not read it. */
+    String ACCESS_DENIED = "42501";
+
     /** Runs the query. */
     T run() throws SQLException;
 
@@ -34,6 +37,11 @@ public interface TableQuery<T> {
             rollBack(connection, e);
             if (!mayBeMissing(e)) {
                 throw e;
+            }
+            if (ACCESS_DENIED.equals(e.getSQLState()) && DatabaseProduct.of(connection) == DatabaseProduct.POSTGRESQL) {
+                // A new table in the user's own schema would hide the existing one, and so start a second cluster.
+                throw new SQLException(
+                        FailureText.firstLine(e) + "; grant the database user access to it", ACCESS_DENIED, e);
             }
         }
         try (Statement create = connection.createStatement()) {

@@ -14,7 +14,12 @@ record DiscoverySql(DatabaseProduct product) {
      */
     String createTable() {
         return "CREATE TABLE " + definition()
-                + (product == DatabaseProduct.POSTGRESQL ? " WITH (fillfactor = 70)" : "");
+                + switch (product) {
+                    case POSTGRESQL -> " WITH (fillfactor = 70)";
+                    case OTHER ->
+                        " /*! ENGINE=InnoDB */"; // the default engine of MySQL or MariaDB may lack transactions
+                    case ORACLE, SQL_SERVER -> "";
+                };
     }
 
     /** SQL Server has no {@code IF NOT EXISTS}, and Oracle only in recent versions. */

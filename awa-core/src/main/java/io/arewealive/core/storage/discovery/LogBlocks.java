@@ -56,9 +56,19 @@ record LogBlocks(LimitedConnection connection, String cluster) {
             }
             insert.executeUpdate();
         } catch (SQLException e) {
-            if (!SqlConflicts.isDuplicate(e)) {
+            // The duplicate may be in another table, to which a trigger writes.
+            if (!SqlConflicts.isDuplicate(e)
+                    || !exists(rows.get(rows.size() - 1).key())) {
                 throw e;
             }
+        }
+    }
+
+    private boolean exists(String key) throws SQLException {
+        try (PreparedStatement select =
+                        prepare("SELECT revision FROM awa_discovery WHERE cluster_name = ? AND entry_key = ?", key);
+                ResultSet result = select.executeQuery()) {
+            return result.next();
         }
     }
 

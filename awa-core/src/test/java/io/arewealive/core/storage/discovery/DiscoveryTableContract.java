@@ -179,9 +179,9 @@ abstract class DiscoveryTableContract {
         }
     }
 
-    /** The states are those of a serialization failure, a deadlock, a lost connection and a full disk. */
+    /** The states are those of a serialization failure, a deadlock, a lost connection, a full disk, and constraints that a trigger violates. */
     @ParameterizedTest
-    @ValueSource(strings = {"40001", "40P01", "08006", "53100"})
+    @ValueSource(strings = {"40001", "40P01", "08006", "53100", "23000", "23505"})
     void headNeverNamesAMissingBlockWhicheverStatementFails(String state) throws SQLException {
         var key = new LogBlock.Key(9, 5);
         Map<LogBlock.Key, LogBlock> blocks = Map.of(key, new LogBlock.Entries(LogBlock.Key.NONE, 1, 1, List.of()));

@@ -2,6 +2,7 @@ package io.arewealive.core.storage.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.testkit.MySql;
 import io.arewealive.testkit.StartedDatabase;
@@ -42,5 +43,29 @@ class MariaDbDiscoveryTableIT extends DiscoveryTableContract {
         execute(refusal.substring(refusal.indexOf("ALTER")));
 
         assertEquals(List.of(), second.list());
+    }
+
+    @Test
+    void reportsAConstraintThatIsNoDuplicateKey() throws SQLException {
+        execute(
+                "DROP TABLE IF EXISTS awa_discovery",
+                CREATE_TABLE,
+                "ALTER TABLE awa_discovery ADD CONSTRAINT audited CHECK (content <> 'forbidden')");
+        var table = new DiscoveryTable(database("awa"), "audited", true);
+
+        String message = assertThrows(SQLException.class, () -> table.findOrInsert("a", () -> "forbidden"))
+                .getMessage();
+
+        assertTrue(message.contains("audited"), message);
+    }
+
+    @Test
+    void createsATransactionalTableWhateverTheDefaultEngineIs() throws SQLException {
+        execute("DROP TABLE IF EXISTS awa_discovery");
+        var table = new DiscoveryTable(database("awa&sessionVariables=default_storage_engine=Aria"), "aria", true);
+
+        table.listIfWritable();
+
+        assertEquals(List.of(), table.list());
     }
 }

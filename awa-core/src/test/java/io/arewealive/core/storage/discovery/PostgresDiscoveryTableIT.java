@@ -174,4 +174,40 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
             assertEquals("{fillfactor=70}", result.getString(1));
         }
     }
+
+    @Test
+    void userWithoutAGrantCreatesNoSecondTableInItsOwnSchema() throws SQLException {
+        execute(CREATE_TABLE, "CREATE USER rotated; CREATE SCHEMA AUTHORIZATION rotated");
+        var table = new DiscoveryTable(database("rotated"), "rotated", true);
+
+        String message = assertThrows(SQLException.class, table::list).getMessage();
+
+        assertTrue(message.contains("permission denied") && message.contains("grant"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"off, local", "remote_write, remote_write"})
+    void commitWaitsForTheDiskWithoutChangingTheSession(String given, String used) throws SQLException {
+        execute("CREATE TABLE IF NOT EXISTS durable (n INT)");
+        var source = (PGSimpleDataSource) database("awa");
+        source.setOptions("-c synchronous_commit=" + given);
+        try (var connection = new LimitedConnection(source.getConnection());
+                var write = connection.prepareWrite("INSERT INTO durable VALUES (1)")) {
+            connection.setAutoCommit(false);
+
+            connection.changesRow(write);
+
+            assertEquals(used, synchronousCommit(connection));
+            connection.endTransaction(true);
+            assertEquals(given, synchronousCommit(connection));
+        }
+    }
+
+    private static String synchronousCommit(LimitedConnection connection) throws SQLException {
+        try (var show = connection.prepare("SHOW synchronous_commit");
+                var result = show.executeQuery()) {
+            assertTrue(result.next());
+            return result.getString(1);
+        }
+    }
 }
