@@ -54,6 +54,7 @@ final class ActiveTasks {
 
     private final Set<List<?>> registered = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isKeptAlive = new AtomicBoolean();
+    private boolean isReplaced;
 
     /** The calls of {@link LeaderOnly} methods, under the names of their leaderships. */
     private final RunningCalls leaderCalls = new RunningCalls();
@@ -138,7 +139,22 @@ final class ActiveTasks {
         CompletableFuture<?> ended = calls.close();
         whileLeader.forEach(Leadership::close);
         logWait(ended);
-        return ended.thenRun(() -> leaderOnly.values().forEach(Leadership::close));
+        return ended.thenRun(this::endCandidacies);
+    }
+
+    private synchronized void endCandidacies() {
+        if (!isReplaced) {
+            leaderOnly.values().forEach(Leadership::close);
+        }
+    }
+
+    /** Leaves the candidacies to the tasks of a restarted context, which receive the same objects if a call has outlasted the stop. */
+    synchronized void replace() {
+        isReplaced = true;
+    }
+
+    boolean isStopped() {
+        return stopped.isDone();
     }
 
     private void logWait(CompletableFuture<?> ended) {
@@ -183,7 +199,8 @@ final class ActiveTasks {
             }
         });
         whileLeader.add(leadership);
-        leadership.whileLeader(token -> calls.run("the leader task " + name, () -> task.invoke(token)));
+        leadership.whileLeader(
+                token -> calls.run("the leader task " + name, () -> task.invokeUnscoped(token, leadership::isLeader)));
     }
 
     private void schedule(TaskMethod<ClusterScheduled> task) {

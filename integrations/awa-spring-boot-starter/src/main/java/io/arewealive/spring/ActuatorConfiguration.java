@@ -2,6 +2,7 @@ package io.arewealive.spring;
 
 import io.arewealive.Awa;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
@@ -13,7 +14,6 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Adds health, endpoint and metrics if the application has their libraries. Spring Boot 3 and 4 have the health API in different packages. */
 @Configuration(proxyBeanMethods = false)
-@Conditional(IfEnabled.class)
 class ActuatorConfiguration {
 
     private static final String HEALTH_ENABLED =
@@ -26,9 +26,10 @@ class ActuatorConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(name = "awaHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator awaHealthIndicator(Awa awa) {
+        org.springframework.boot.actuate.health.HealthIndicator awaHealthIndicator(ObjectProvider<Awa> node) {
+            Optional<Awa> awa = Optional.ofNullable(node.getIfUnique());
             return () -> {
-                NodeHealth health = NodeHealth.of(awa);
+                NodeHealth health = awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED);
                 return org.springframework.boot.actuate.health.Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -43,9 +44,10 @@ class ActuatorConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(name = "awaHealthIndicator")
-        org.springframework.boot.health.contributor.HealthIndicator awaHealthIndicator(Awa awa) {
+        org.springframework.boot.health.contributor.HealthIndicator awaHealthIndicator(ObjectProvider<Awa> node) {
+            Optional<Awa> awa = Optional.ofNullable(node.getIfUnique());
             return () -> {
-                NodeHealth health = NodeHealth.of(awa);
+                NodeHealth health = awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED);
                 return org.springframework.boot.health.contributor.Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -56,6 +58,7 @@ class ActuatorConfiguration {
     /** Actuator itself decides whether the endpoint is exposed, and with which operations. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.Access")
+    @Conditional(IfEnabled.class)
     static class Endpoint {
 
         @Bean
@@ -68,6 +71,7 @@ class ActuatorConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterBinder.class)
+    @Conditional(IfEnabled.class)
     static class Metrics {
 
         @Bean

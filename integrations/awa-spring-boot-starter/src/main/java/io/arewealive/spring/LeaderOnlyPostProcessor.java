@@ -48,7 +48,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     }
 
     private @Nullable Object intercept(MethodInvocation invocation) throws Throwable {
-        Optional<ActiveTasks> tasks = lifecycle.flatMap(TaskLifecycle::active);
+        Optional<ActiveTasks> tasks = lifecycle.flatMap(TaskLifecycle::latest);
         if (tasks.isPresent()) {
             Class<?> type = AopUtils.getTargetClass(Objects.requireNonNull(invocation.getThis()));
             Method method = AopUtils.getMostSpecificMethod(invocation.getMethod(), type);

@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
  */
 record NodeHealth(String status, Map<String, Object> details) {
 
+    /** Spring refuses to start if a health group names an indicator that does not exist. */
+    static final NodeHealth DISABLED = new NodeHealth("UNKNOWN", Map.of("enabled", false));
+
     static NodeHealth of(Awa awa) {
         ClusterStatus cluster = awa.status();
         Optional<String> refusal = awa.refusal();

@@ -1,6 +1,8 @@
 package io.arewealive.spring;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,6 +14,7 @@ final class RunningCalls {
 
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final Map<String, Integer> counts = new TreeMap<>();
+    private final List<Thread> callers = new ArrayList<>();
     private boolean closed;
 
     /** A call that may throw {@code E}. */
@@ -19,10 +22,10 @@ final class RunningCalls {
         void run() throws E;
     }
 
-    /** Runs the call unless the shutdown has begun. */
+    /** Runs the call unless the shutdown has begun. A call that may finish can still make further ones. */
     <E extends Throwable> void run(String name, Call<E> call) throws E {
         runEvenIfClosed(name, () -> {
-            if (!isClosed()) {
+            if (isAdmitted()) {
                 call.run();
             }
         });
@@ -61,16 +64,18 @@ final class RunningCalls {
         return List.copyOf(counts.keySet());
     }
 
-    private synchronized boolean isClosed() {
-        return closed;
+    private synchronized boolean isAdmitted() {
+        return !closed || Collections.frequency(callers, Thread.currentThread()) > 1;
     }
 
     private synchronized void enter(String name) {
         counts.merge(name, 1, Integer::sum);
+        callers.add(Thread.currentThread());
     }
 
     private synchronized void exit(String name) {
         counts.computeIfPresent(name, (any, count) -> count > 1 ? count - 1 : null);
+        callers.remove(Thread.currentThread());
         notifyAll();
         completeIfEnded();
     }

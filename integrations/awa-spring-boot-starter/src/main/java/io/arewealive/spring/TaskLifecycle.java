@@ -29,7 +29,7 @@ final class TaskLifecycle
     private boolean ready;
     private boolean running;
     private CountDownLatch waitEnded = new CountDownLatch(0);
-    private volatile Optional<ActiveTasks> active = Optional.empty();
+    private volatile Optional<ActiveTasks> latest = Optional.empty();
 
     TaskLifecycle(
             Awa awa,
@@ -64,11 +64,22 @@ final class TaskLifecycle
 
     /** Returns the tasks; empty before the application is ready and after its shutdown has begun. */
     Optional<ActiveTasks> active() {
-        return active;
+        return latest.filter(tasks -> !tasks.isStopped());
+    }
+
+    /** Returns the tasks, also while they finish. */
+    Optional<ActiveTasks> latest() {
+        return latest;
     }
 
     @Override
     public synchronized void onApplicationEvent(ApplicationReadyEvent event) {
+        // The events of child contexts arrive here, too. They count only in a context that Spring Boot has not started,
+        // which has none of its own.
+        if (!event.getApplicationContext().getBeanFactory().equals(beans)
+                && beans.containsSingleton("springApplicationArguments")) {
+            return;
+        }
         ready = true;
         waitEnded.countDown();
         activateIfReady();
@@ -99,9 +110,10 @@ final class TaskLifecycle
     }
 
     private void activateIfReady() {
-        if (ready && running && active.isEmpty()) {
+        if (ready && running && active().isEmpty()) {
+            latest.ifPresent(ActiveTasks::replace);
             var tasks = new ActiveTasks(awa.failover(), beans, this::resolve, environment);
-            active = Optional.of(tasks);
+            latest = Optional.of(tasks);
             tasks.register();
         }
     }
@@ -113,10 +125,8 @@ final class TaskLifecycle
 
     @Override
     public synchronized void stop() {
-        Optional<ActiveTasks> tasks = active;
         running = false;
         waitEnded.countDown();
-        active = Optional.empty();
-        tasks.map(ActiveTasks::stop).ifPresent(shutdown::expect);
+        active().map(ActiveTasks::stop).ifPresent(shutdown::expect);
     }
 }

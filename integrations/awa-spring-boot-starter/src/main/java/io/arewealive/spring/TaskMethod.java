@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -95,7 +97,34 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
 
     /** Calls the method through the proxy of the bean, so that annotations such as {@code @Transactional} apply. */
     void invoke(Object optionalArgument) throws Exception {
-        Object target = bean.get();
+        invoke(bean.get(), optionalArgument);
+    }
+
+    /**
+     * Makes a call that may never end, and so bypasses the proxy of a scope: that of Spring Cloud holds a lock, which would block a refresh and then
+     * all callers. If the method returns when a refresh has destroyed its bean, it continues in the new one.
+     */
+    void invokeUnscoped(Object optionalArgument, BooleanSupplier mayContinue) throws Exception {
+        Object target;
+        do {
+            target = unscoped();
+            invoke(target, optionalArgument);
+        } while (mayContinue.getAsBoolean() && isReplaced(target));
+    }
+
+    /** A prototype is never the same object twice. */
+    @SuppressWarnings("ReferenceEquality") // an equal bean is a new one all the same
+    private boolean isReplaced(Object target) {
+        Object current = unscoped();
+        return current != target && current == unscoped();
+    }
+
+    private Object unscoped() {
+        Object found = bean.get();
+        return found instanceof ScopedObject scoped ? scoped.getTargetObject() : found;
+    }
+
+    private void invoke(Object target, Object optionalArgument) throws Exception {
         Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
         ReflectionUtils.makeAccessible(invocable);
         try {
