@@ -18,7 +18,9 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,6 +174,25 @@ class SlowLeaderWorkIT {
                     .until(() -> awa.status().problems().stream()
                             .anyMatch(problem -> problem.code() == ProblemCode.LEADER_TASK_NOT_STOPPED));
             steps.forceTermination();
+        }
+    }
+
+    /** The pause is 1, 2, 4 and 8 seconds, and would continue with 16, 32 and 60 after the long attempt. */
+    @Test
+    @Tag("long")
+    void pauseOfATaskStartsOverWhenItHasWorkedForAMinute() {
+        var attempts = new AtomicInteger();
+        var hasWorked = new AtomicBoolean();
+        try (var instances = new Instances()) {
+            instances.join("nightly").leadership("import").whileLeader(token -> {
+                if (attempts.incrementAndGet() == 5) {
+                    hasWorked.set(!new CountDownLatch(1).await(1, TimeUnit.MINUTES));
+                }
+                throw new IllegalStateException("connection reset");
+            });
+            awaiting().atMost(Duration.ofMinutes(3)).untilTrue(hasWorked);
+
+            awaiting().atMost(Duration.ofMinutes(1)).until(() -> attempts.get() >= 8);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.arewealive.test;
 
 import io.arewealive.failover.LeaderTask;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -18,6 +19,7 @@ final class LeaderTaskRunner {
     private final Consumer<Duration> resign;
     private Optional<Thread> thread = Optional.empty();
     private long currentToken;
+    private Instant started = Instant.MIN;
     private Duration retryDelay = FIRST_RETRY_DELAY;
 
     /** @param resign gives the leadership up for the given time */
@@ -31,6 +33,8 @@ final class LeaderTaskRunner {
 
     /** Starts the task with this fencing token, or interrupts it if the token is 0. */
     void setToken(long token) {
+        forgetFailuresAfterLongRun();
+        started = node.clock.instant();
         currentToken = token;
         Optional<Thread> previous = thread;
         if (token != 0) {
@@ -62,10 +66,17 @@ final class LeaderTaskRunner {
 
     private void retryLater(long token) {
         if (token == currentToken) {
+            forgetFailuresAfterLongRun();
             resign.accept(retryDelay);
             Thread.interrupted(); // this thread has interrupted itself, and now notifies the listeners
             Duration doubled = retryDelay.multipliedBy(2);
             retryDelay = doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
+        }
+    }
+
+    private void forgetFailuresAfterLongRun() {
+        if (currentToken != 0 && !node.clock.instant().isBefore(started.plus(MAX_RETRY_DELAY))) {
+            retryDelay = FIRST_RETRY_DELAY;
         }
     }
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -152,6 +153,26 @@ class InMemoryAwaTest {
 
         assertTrue(nextTask().isAlive());
         assertEquals(List.of(failure), awa.failures());
+    }
+
+    @Test
+    void pauseOfALeaderTaskStartsOverWhenItHasWorkedForAMinute() throws InterruptedException {
+        var failures = new Semaphore(0);
+        Leadership leadership = failover.leadership("import");
+        leadership.whileLeader(token -> {
+            startedTasks.add(Thread.currentThread());
+            failures.acquire();
+            throw new IllegalStateException("expected by this test");
+        });
+
+        for (int night = 0; night < 3; night++) {
+            Thread task = nextTask();
+            awa.advanceClock(ofMinutes(1));
+            failures.release();
+            task.join(ofMinutes(1).toMillis());
+            awa.advanceClock(ofSeconds(1));
+            assertTrue(leadership.isLeader());
+        }
     }
 
     @Test

@@ -81,7 +81,7 @@ final class LeaderTaskRun implements StoppableListener {
 
     private void run(long token) {
         try {
-            task.run(token);
+            runTask(token);
             if (!hasLeadershipEnded()) {
                 checkReturn(token);
             }
@@ -94,6 +94,18 @@ final class LeaderTaskRun implements StoppableListener {
                 participation.taskFailed(describe(e), now);
             } else if (!(e instanceof InterruptedException)) {
                 LOG.info("node={} the task of {} has stopped with {}", threads.node(), name, e.toString());
+            }
+        }
+    }
+
+    /** An endless task never succeeds, so its failures count as over once it has worked for a while. */
+    private void runTask(long token) throws Exception {
+        long startNanos = threads.nowNanos();
+        try {
+            task.run(token);
+        } finally {
+            if (threads.nowNanos() - startNanos >= MAX_RETRY_DELAY.toNanos()) {
+                retryDelay = INITIAL_RETRY_DELAY;
             }
         }
     }
