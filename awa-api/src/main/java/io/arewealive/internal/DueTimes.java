@@ -56,4 +56,13 @@ public sealed interface DueTimes permits CronTimes, IntervalTimes {
             return Optional.empty();
         }
     }
+
+    /** Returns whether two {@link #text}s differ at most in the name of their zone, as with UTC and Etc/UTC on different hosts. */
+    static boolean isSame(String one, String other) {
+        return one.equals(other)
+                || (one.regionMatches(0, other, 0, Math.max(one.lastIndexOf(' '), other.lastIndexOf(' ')) + 1)
+                        && parse(one).orElse(null) instanceof CronTimes first
+                        && parse(other).orElse(null) instanceof CronTimes second
+                        && first.zone().getRules().equals(second.zone().getRules()));
+    }
 }

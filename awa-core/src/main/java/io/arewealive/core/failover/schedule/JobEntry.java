@@ -43,13 +43,13 @@ public record JobEntry(
      * @param registered when this node first knew of them, in case the cluster does not
      */
     Instant doneUntil(DueTimes due, Instant registered) {
-        Instant since = job.filter(each -> each.definition().schedule().equals(due.text()))
+        Instant since = job.filter(each -> DueTimes.isSame(each.definition().schedule(), due.text()))
                 .flatMap(StoredJob::since)
                 .orElse(registered);
         return run.map(last -> {
                     Instant done =
                             due.isFixedDelay() ? later(last.due(), last.ended().orElse(last.began())) : last.due();
-                    return last.schedule().equals(due.text()) ? done : later(done, since);
+                    return DueTimes.isSame(last.schedule(), due.text()) ? done : later(done, since);
                 })
                 .orElse(since);
     }

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.schedule;
 
 import io.arewealive.command.Refusal;
+import io.arewealive.internal.DueTimes;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,10 +72,10 @@ final class JobRegistrations {
         StoredJob stored = entry.jobOrDefault();
         JobDefinition definition = job.definition.stored();
         boolean hasRun = entry.run()
-                .filter(run -> run.schedule().equals(definition.schedule()))
+                .filter(run -> DueTimes.isSame(run.schedule(), definition.schedule()))
                 .isPresent();
         Instant since = stored.since()
-                .filter(time -> stored.definition().schedule().equals(definition.schedule()))
+                .filter(time -> DueTimes.isSame(stored.definition().schedule(), definition.schedule()))
                 .orElse(job.since());
         return stored.withDefinition(definition, hasRun ? Optional.empty() : Optional.of(since))
                 .withNodes(Stream.concat(otherNodes(stored, snapshot), Stream.of(snapshot.self()))

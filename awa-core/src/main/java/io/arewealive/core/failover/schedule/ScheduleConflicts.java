@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.schedule;
 
 import io.arewealive.core.base.values.PersistentMap;
+import io.arewealive.internal.DueTimes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ final class ScheduleConflicts {
     void update(ScheduledJob job, JobEntry entry, JobSnapshot snapshot) {
         String schedule = job.definition.stored().schedule();
         Optional<String> conflict = entry.run()
-                .filter(run -> job.isRegistered && !run.schedule().equals(schedule))
+                .filter(run -> job.isRegistered && !DueTimes.isSame(run.schedule(), schedule))
                 .filter(run -> !run.node().equals(snapshot.self()) && run.due().isAfter(job.definition.since()))
                 .filter(run -> snapshot.isOnline(run.node()))
                 .map(run -> run.name() + " uses \"" + run.schedule() + "\", " + snapshot.name() + " uses \"" + schedule

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.schedule;
 
+import io.arewealive.internal.DueTimes;
 import io.arewealive.node.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +53,7 @@ public record StoredJob(
 
     /** Returns the job without the times that this run settles. They would run again if the record of the run were deleted. */
     public StoredJob after(ScheduledRun run) {
-        return withDefinition(definition, since.filter(time -> !run.schedule().equals(definition.schedule())))
+        return withDefinition(definition, since.filter(time -> !DueTimes.isSame(run.schedule(), definition.schedule())))
                 .withRequest(requested.filter(time -> time.isAfter(run.due())));
     }
 }

@@ -23,6 +23,7 @@ import io.arewealive.kv.KvWrite;
 import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -415,6 +416,20 @@ class JobRulesTest {
         cluster.run(2_000);
 
         assertEquals(1, a.decided(JobDecision.ClaimRun.class).size());
+    }
+
+    @Test
+    void anotherNameOfTheSameZoneKeepsAMissedRun() {
+        a.register(Schedule.cron("0 * * * *", ZoneId.of("UTC")), JobOptions.DEFAULT);
+        cluster.run(1_000);
+        cluster.runAt(1);
+        a.succeed();
+
+        cluster.millis = 2 * HOUR + 600_000;
+        a.register(Schedule.cron("0 * * * *", ZoneId.of("Etc/UTC")), JobOptions.DEFAULT);
+        cluster.run(1_000);
+
+        assertEquals(List.of("1h#1", "2h#1"), cluster.runs());
     }
 
     private ScheduledRun lastRun() {
