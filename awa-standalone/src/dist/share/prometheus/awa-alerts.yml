@@ -116,6 +116,15 @@ groups:
           severity: warning
         annotations:
           summary: 'The job {{ $labels.name }} has not succeeded since a run failed or was lost.'
+      # Each success ends the alert above before it fires. Five changes are three failures.
+      - alert: AwaJobUnstable
+        expr: >-
+          count by (cluster, name) (changes(awa_job_failing[10m]) >= 5)
+          unless on (cluster, name) ALERTS{alertname="AwaJobFailed", alertstate="firing"}
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The job {{ $labels.name }} has failed repeatedly in the last ten minutes.'
       - alert: AwaJobHanging
         expr: count by (cluster, name) (awa_job_state_info{state="hanging"})
         for: 1m
@@ -167,7 +176,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The keys of {{ $labels.cluster }} expire in less than 30 days; run awa keys renew.'
-      # The codes that one of the alerts above is reporting.
+      # The codes that one of the alerts above is reporting. Actuator names only annotated jobs, but counts all.
       - record: awa:problem:covered
         expr: >-
           count by (cluster, code) (
@@ -180,8 +189,9 @@ groups:
           or label_replace(ALERTS{alertname="AwaPackageDown"}, "code", "package-not-running", "", "")
           or label_replace(ALERTS{alertname="AwaPackageDown"}, "code", "package-failed", "", "")
           unless on (cluster) (awa_package_info{state="degraded"} and on (cluster, viewer) awa_quorum == 1)
-          or label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-failed", "", "")
-          or label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-lost", "", "")
+          or (label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-failed", "", "")
+          or label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-lost", "", ""))
+          unless on (cluster) min by (cluster) (awa_jobs_failed) > count by (cluster) (ALERTS{alertname="AwaJobFailed"})
           or label_replace(ALERTS{alertname="AwaJobHanging"}, "code", "job-hanging", "", "")
           or label_replace(ALERTS{alertname="AwaJobOverdue"}, "code", "job-overdue", "", "")
           or label_replace(ALERTS{alertname="AwaServiceDown"}, "code", "service-down", "", "")

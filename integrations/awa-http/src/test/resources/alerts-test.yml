@@ -241,3 +241,27 @@ tests:
         exp_samples:
           - {labels: '{alertname="AwaKeysExpire",severity="warning"}', value: 1}
           - {labels: '{alertname="AwaProblem",code="keys-expiring",severity="critical"}', value: 1}
+  - name: a job that fails again and again, but never for a minute
+    interval: 30s
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x20'}
+      - {series: 'awa_job_failing{cluster="c",viewer="a",name="poll"}', values: '0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0'}
+      - {series: 'awa_job_failing{cluster="c",viewer="a",name="twice"}', values: '0 1 0 1 0+0x16'}
+    promql_expr_test:
+      - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaJobUnstable",name="poll"}', value: 1}
+  - name: an annotated job does not hide one for which Actuator has no gauge
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",instance="a"}', values: '1+0x10'}
+      - {series: 'awa_job_failing{cluster="c",instance="a",name="report"}', values: '1+0x10'}
+      - {series: 'awa_jobs_failed{cluster="c",instance="a"}', values: '2+0x10'}
+      - {series: 'awa_problem_severity{cluster="c",instance="a",code="job-failed"}', values: '2+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, code, name) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaJobFailed",name="report"}', value: 1}
+          - {labels: '{alertname="AwaProblem",code="job-failed"}', value: 1}

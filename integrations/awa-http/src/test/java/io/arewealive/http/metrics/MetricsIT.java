@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MetricsIT {
 
     private static final Path SHARE = Path.of("../../awa-standalone/src/dist/share/prometheus");
-    private static final String OF_THE_STARTER = "awa_problem_severity";
+    private static final String OF_THE_STARTER = "awa_problem_severity awa_jobs_failed";
     private static final Pattern NAME = Pattern.compile("\\bawa_[a-z_]+");
 
     private final ExampleCluster cluster = ExampleClusters.withOutage(30);
