@@ -184,7 +184,9 @@ public enum ProblemCode {
     /** The loss of one zone would stop all writes. */
     ZONE_ESSENTIAL,
     /** The reporting node has recently failed to renew a lease in time, although it was running. */
-    LEASE_LOST;
+    LEASE_LOST,
+    /** A service, machine or check changes its state again and again. */
+    SERVICE_FLAPPING;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

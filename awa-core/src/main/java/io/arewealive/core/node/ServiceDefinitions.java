@@ -21,7 +21,6 @@ import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.Service;
-import io.arewealive.heartbeat.StateCode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,11 +130,9 @@ final class ServiceDefinitions implements DefinitionSource {
 
     /** Creates a probe from a shell command that exits with 0 while the instance is running. */
     private Probe statusProbe(ServiceSettings settings, String line) {
-        Probe command = context.initialize(new CommandProbe(settings.name(), line));
-        return (now, timeout) -> {
-            Finding said = command.look(now, timeout);
-            return said.code() == StateCode.RUNNING ? said : new Finding(StateCode.STOPPED, said.detail());
-        };
+        var command = new CommandProbe(settings.name(), line);
+        command.setContext(context);
+        return (now, timeout) -> command.machineState(timeout);
     }
 
     private Probe probe(ServiceSettings settings) {

@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.monitoring.action.ActionProgress.Assignment;
 import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.Prober;
+import io.arewealive.core.monitoring.service.ServiceHosts;
 import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.StateCode;
@@ -150,7 +151,7 @@ public record ActionsSnapshot(
                 .findFirst()
                 .or(() -> nodes.stream()
                         .filter(node -> node.maintenance().isPresent())
-                        .filter(node -> host.equals(Optional.of(node.host())) || runner.equals(Optional.of(node.id())))
+                        .filter(node -> isOn(node.id(), host) || runner.equals(Optional.of(node.id())))
                         .map(NodeStatus::name)
                         .findFirst());
     }
@@ -200,9 +201,7 @@ public record ActionsSnapshot(
 
     /** Returns whether a node is online at an address. */
     public boolean isNodeAt(String ip) {
-        return nodes.stream()
-                .anyMatch(
-                        node -> node.state() == NodeState.ONLINE && node.host().equals(ip));
+        return nodes.stream().anyMatch(node -> node.state() == NodeState.ONLINE && ServiceHosts.isOf(node, ip));
     }
 
     private Optional<String> retryDelay(Action action) {
@@ -239,7 +238,8 @@ public record ActionsSnapshot(
 
     private boolean isOn(NodeId id, Optional<String> host) {
         return nodes.stream()
-                .anyMatch(node ->
-                        node.id().equals(id) && host.filter(node.host()::equals).isPresent());
+                .anyMatch(node -> node.id().equals(id)
+                        && host.filter(name -> ServiceHosts.isLikelyOf(node, name))
+                                .isPresent());
     }
 }

@@ -32,6 +32,7 @@ final class CheckRunner {
     private static final AsyncLogger LOG = AsyncLogger.of(CheckRunner.class);
     private static final int ACTION_TIMEOUT_FACTOR = 6;
     private static final int MAX_RECHECKS = 10;
+    private static final long RETRY_DELAY_MILLIS = 1_000;
     private static final long RECHECK_DELAY_MILLIS = 300;
     private static final int MAX_OUTPUT_LENGTH = 4 << 10;
     private static final int MAX_ENTRIES = 1_000;
@@ -78,7 +79,7 @@ final class CheckRunner {
     /** Returns the sum of the time limits of all steps of a check and its repair, with a margin. */
     Duration longestRun(CheckDefinition check) {
         return check.timeout()
-                .multipliedBy(2 + MAX_RECHECKS + ACTION_TIMEOUT_FACTOR)
+                .multipliedBy(2 + ScheduledChecks.RETRIES + MAX_RECHECKS + ACTION_TIMEOUT_FACTOR)
                 .plus(policy.longestNamedCommand())
                 .plusMinutes(1);
     }
@@ -113,6 +114,12 @@ final class CheckRunner {
             return CheckResult.of(node.get(), check.name(), CheckState.UNSUPPORTED, String.valueOf(e.getMessage()));
         }
         Finding finding = probe(probe, check);
+        // A repair may restart a program, so it waits until the failure counts, as an alert does.
+        int retries = batch.isScheduled() && check.action().isPresent() ? ScheduledChecks.RETRIES : 0;
+        for (; retries > 0 && finding.code() != StateCode.RUNNING; retries--) {
+            Thread.sleep(RETRY_DELAY_MILLIS);
+            finding = probe(probe, check);
+        }
         if (finding.code() == StateCode.RUNNING) {
             return CheckResult.of(node.get(), check.name(), CheckState.OK, "");
         }

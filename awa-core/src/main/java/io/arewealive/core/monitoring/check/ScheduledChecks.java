@@ -1,6 +1,7 @@
 package io.arewealive.core.monitoring.check;
 
 import io.arewealive.check.CheckResult;
+import io.arewealive.check.CheckResult.CheckState;
 import io.arewealive.check.CheckSeal;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.monitoring.probe.DefinitionSource;
@@ -31,7 +32,7 @@ import java.util.TreeMap;
 /** Provides the scheduled checks of the cluster as definitions that only this node monitors. */
 public final class ScheduledChecks implements DefinitionSource {
 
-    private static final int RETRIES = 2;
+    static final int RETRIES = 2;
 
     private final Threads threads;
     private final CheckService checkService;
@@ -161,11 +162,12 @@ public final class ScheduledChecks implements DefinitionSource {
                 .withRole(about.role(), about.cluster())
                 .withHost(about.host())
                 .withInterval(scheduled.interval(), ServiceDefinition.DEFAULT_ACTION_TIMEOUT, RETRIES);
+        var repairs = new RepeatedRepairs(threads::nowNanos);
         return new ServiceDefinition(
                 Level.CHECKS,
                 new LocalCheck(check.name(), node).name(),
                 service,
-                (now, timeout) -> finding(checkService.runner().run(check, batch(scheduled, now))),
+                (now, timeout) -> finding(checkService.runner().run(check, batch(scheduled, now)), repairs),
                 Map.of(),
                 checkService.runner().longestRun(check),
                 "");
@@ -185,9 +187,9 @@ public final class ScheduledChecks implements DefinitionSource {
                 List.of());
     }
 
-    private static Finding finding(CheckResult result) {
+    private static Finding finding(CheckResult result, RepeatedRepairs repairs) {
         if (result.isHealthy()) {
-            return Finding.RUNNING;
+            return repairs.passed(result.state() == CheckState.REPAIRED);
         }
         String why = result.reason().orElse("it failed")
                 + result.action().map(action -> "; its action: " + action).orElse("");

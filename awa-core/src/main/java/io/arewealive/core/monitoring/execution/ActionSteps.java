@@ -8,6 +8,7 @@ import io.arewealive.core.monitoring.service.ServiceAction;
 import io.arewealive.core.monitoring.service.ServiceDefinition;
 import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.heartbeat.Finding;
+import io.arewealive.heartbeat.StateCode;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -93,7 +94,7 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
         }
         long end = context.nanos().getAsLong() + definition.actionTimeout().toNanos();
         Finding last = probe();
-        while (ServiceRecord.responds(last.code()) != isToRun) {
+        while (responds(last) != isToRun) {
             if (context.nanos().getAsLong() - end >= 0) {
                 throw new IllegalStateException(
                         isToRun
@@ -107,7 +108,14 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
     }
 
     private boolean runs() throws InterruptedException {
-        return ServiceRecord.responds(probe().code());
+        return responds(probe());
+    }
+
+    /** The exit code 1 is a warning of a Nagios plugin, which says so. From programs such as pgrep, it means that nothing runs. */
+    private static boolean responds(Finding finding) {
+        return ServiceRecord.responds(finding.code())
+                || (finding.code() == StateCode.DEGRADED
+                        && finding.detail().orElse("").contains("WARNING"));
     }
 
     private Finding probe() throws InterruptedException {

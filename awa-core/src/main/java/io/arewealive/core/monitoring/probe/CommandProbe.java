@@ -25,6 +25,8 @@ public final class CommandProbe implements Probe, ProbeContext.ContextAware {
     private static final int WARNING = 1;
     private static final int CRITICAL = 2;
     private static final int UNKNOWN = 3;
+    private static final int NOT_EXECUTABLE = 126;
+    private static final int NOT_FOUND = 127;
 
     private final String name;
     private final Function<Duration, ProgramCall> callFactory;
@@ -71,7 +73,26 @@ public final class CommandProbe implements Probe, ProbeContext.ContextAware {
 
     @Override
     public Finding look(Instant now, Duration timeout) throws InterruptedException {
-        Execution run = exec.orElseThrow().runUnrecorded("service " + name, callFactory.apply(timeout));
+        return findingOf(run(timeout));
+    }
+
+    /** Runs the command as the status of a machine, which fails if that is stopped. One that is missing or does not finish tells nothing. */
+    public Finding machineState(Duration timeout) throws InterruptedException {
+        Execution run = run(timeout);
+        boolean hasAnswered = run.exitCode().orElse(NOT_EXECUTABLE) != NOT_EXECUTABLE
+                && run.exitCode().getAsLong() != NOT_FOUND;
+        return run.isDone()
+                ? Finding.RUNNING
+                : new Finding(
+                        hasAnswered ? StateCode.STOPPED : StateCode.UNKNOWN,
+                        findingOf(run).detail());
+    }
+
+    private Execution run(Duration timeout) throws InterruptedException {
+        return exec.orElseThrow().runUnrecorded("service " + name, callFactory.apply(timeout));
+    }
+
+    private static Finding findingOf(Execution run) {
         if (run.outcome() == ExecutionOutcome.NOT_BEGUN) {
             return Finding.of(StateCode.UNKNOWN, "the command cannot be started: " + run.err());
         }

@@ -138,7 +138,12 @@ final class LoadProbe implements Probe, ProbeContext.ContextAware {
                     .flatMap(offset -> offset.stream().boxed())
                     .sorted()
                     .toList();
-            return offsets.isEmpty() ? 0 : offsets.get(offsets.size() / 2);
+            return offsets.isEmpty() ? 0 : median(offsets);
+        }
+
+        /** Between two middle values, this node's own clock decides. Otherwise one wrong clock of three would fail the two correct ones. */
+        static double median(List<Double> sorted) {
+            return Math.min(Math.max(0, sorted.get((sorted.size() - 1) / 2)), sorted.get(sorted.size() / 2));
         }
     }
 

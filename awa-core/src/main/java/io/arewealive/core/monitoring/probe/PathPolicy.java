@@ -36,6 +36,12 @@ record PathPolicy(Optional<Path> real, Optional<Path> root, boolean missing, Str
         if (roots.stream().noneMatch(path::startsWith)) {
             return outside(path);
         }
+        if (Sandbox.ofProcess().hides(path)) {
+            return new PathPolicy(
+                    false,
+                    path
+                            + " cannot be checked: systemd hides it from this node; set ProtectHome=read-only or PrivateTmp=no in its unit");
+        }
         Path real;
         try {
             real = path.toRealPath();

@@ -107,7 +107,16 @@ final class ProcessProbe implements Probe {
         ProcessHandle.Info info = process.info();
         return Stream.concat(info.command().stream(), info.commandLine().flatMap(ProcessProbe::first).stream())
                         .anyMatch(command -> isCalled(command, program, real))
-                || isScript(process, program, real);
+                || isScript(process, program, real)
+                || hasTitle(process, program);
+    }
+
+    /** The executable of another user's process is hidden, and its command line may lack the directory. */
+    private static boolean hasTitle(ProcessHandle process, String program) {
+        return first(commandLine(process))
+                        .filter(title -> program.endsWith("/" + title))
+                        .isPresent()
+                && !Files.exists(PROC.resolve(process.pid() + "/exe"));
     }
 
     private static boolean isCalled(String command, String program, String real) {

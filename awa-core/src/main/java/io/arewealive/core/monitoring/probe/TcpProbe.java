@@ -10,6 +10,8 @@ import io.arewealive.part.PartSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -122,11 +124,22 @@ final class TcpProbe implements Probe {
 
     @Override
     public Finding look(Instant now, Duration timeout) throws IOException {
-        var address = new InetSocketAddress(host, port);
-        if (address.isUnresolved()) {
+        if (new InetSocketAddress(host, port).isUnresolved()) {
             throw new UnknownHostException("the name " + host + " is not known");
         }
-        int millis = Math.toIntExact(timeout.toMillis());
+        InetAddress[] addresses = InetAddress.getAllByName(host);
+        for (int i = 0; ; i++) {
+            try {
+                return probe(new InetSocketAddress(addresses[i], port), Math.toIntExact(timeout.toMillis()));
+            } catch (ConnectException e) { // clients try the next address, too
+                if (i == addresses.length - 1) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private Finding probe(InetSocketAddress address, int millis) throws IOException {
         try (var socket = new Socket()) {
             socket.connect(address, millis);
             if (send.isEmpty() && expected.isEmpty()) {

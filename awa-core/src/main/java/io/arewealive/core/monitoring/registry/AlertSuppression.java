@@ -4,6 +4,7 @@ import io.arewealive.core.monitoring.action.Action;
 import io.arewealive.core.monitoring.service.DesiredServiceState;
 import io.arewealive.core.monitoring.service.Level;
 import io.arewealive.core.monitoring.service.LocalCheck;
+import io.arewealive.core.monitoring.service.ServiceHosts;
 import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.core.records.StoredRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
@@ -14,12 +15,9 @@ import io.arewealive.status.NodeStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Determines why a problem of a service causes no alert. */
 public final class AlertSuppression {
-
-    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1", "[::1]");
 
     private AlertSuppression() {}
 
@@ -51,7 +49,7 @@ public final class AlertSuppression {
                                         node.name().equals(LocalCheck.of(key).node()))
                                 .findFirst()
                                 .flatMap(AlertSuppression::cause)
-                        : node(host, status).or(() -> loopback(key, host, snapshot, status)));
+                        : node(host, status).or(() -> probers(key, host, snapshot, status)));
     }
 
     private static Optional<Instant> since(String key, RegistrySnapshot snapshot) {
@@ -69,7 +67,7 @@ public final class AlertSuppression {
                 .map(record -> record.info().cluster())
                 .filter(depends -> !depends.isEmpty())
                 .filter(depends -> record(new LocalCheck(depends, node).key(), snapshot)
-                        .filter(other -> other.code() != StateCode.RUNNING)
+                        .filter(other -> ServiceRecord.isFailedCheck(other.code()))
                         .isPresent())
                 .map(AlertSuppression::failedDependency);
     }
@@ -88,13 +86,15 @@ public final class AlertSuppression {
                 .findFirst();
     }
 
-    /** Returns the cause if the instance that the service runs on is not running. */
+    /** Returns the cause if the instance that the service runs on is known not to run. */
     private static Optional<String> instance(String host, RegistrySnapshot snapshot) {
         return snapshot.states().tailMap(Level.INSTANCES.key("")).entrySet().stream()
                 .takeWhile(each -> Level.of(each.getKey()) == Level.INSTANCES)
                 .filter(each -> each.getValue()
                         .record()
-                        .filter(record -> record.info().host().equals(host) && record.code() != StateCode.RUNNING)
+                        .filter(record -> record.info().host().equals(host)
+                                && record.code() != StateCode.RUNNING
+                                && record.code() != StateCode.UNKNOWN)
                         .isPresent())
                 .findFirst()
                 .map(each -> "instance " + Level.nameIn(each.getKey()) + " is " + text(each.getValue()));
@@ -106,18 +106,17 @@ public final class AlertSuppression {
 
     /** Returns the cause if every node on the host is known to be away or in maintenance. */
     private static Optional<String> node(String host, ClusterStatus status) {
-        List<NodeStatus> nodes =
-                status.nodes().stream().filter(node -> node.host().equals(host)).toList();
+        List<NodeStatus> nodes = status.nodes().stream()
+                .filter(node -> ServiceHosts.isOf(node, host))
+                .toList();
         List<String> causes =
                 nodes.stream().flatMap(node -> cause(node).stream()).toList();
         return causes.size() == nodes.size() ? causes.stream().findFirst() : Optional.empty();
     }
 
-    /** Returns the cause if the service is local to the nodes that have it, and all of them are in maintenance. */
-    private static Optional<String> loopback(String key, String host, RegistrySnapshot snapshot, ClusterStatus status) {
-        if (!LOOPBACK.contains(host)) {
-            return Optional.empty();
-        }
+    /** Returns the cause if all nodes that have the service are in maintenance, and either it is local to them, or none of them probes it. */
+    private static Optional<String> probers(String key, String host, RegistrySnapshot snapshot, ClusterStatus status) {
+
         List<NodeStatus> nodes = status.nodes().stream()
                 .filter(node -> Optional.ofNullable(
                                 snapshot.probers().get(node.id().toString()))
@@ -125,7 +124,9 @@ public final class AlertSuppression {
                         .filter(prober -> prober.services().contains(key))
                         .isPresent())
                 .toList();
-        return nodes.stream().allMatch(node -> node.maintenance().isPresent())
+        return nodes.stream()
+                        .allMatch(node -> node.maintenance().isPresent()
+                                && (ServiceHosts.isLoopback(host) || node.state() != NodeState.ONLINE))
                 ? nodes.stream().findFirst().flatMap(AlertSuppression::cause)
                 : Optional.empty();
     }

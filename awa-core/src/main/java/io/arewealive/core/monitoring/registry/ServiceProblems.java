@@ -19,6 +19,7 @@ import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,7 @@ public final class ServiceProblems {
                         check.problem(),
                         check.cause(),
                         remedy(check, wording))));
+        problems.sort(Comparator.comparing(Problem::severity).reversed()); // the least severe ones are summarized
         List<Problem> listed = summarized(problems, wording);
         listed.addAll(severalMasters(sections.of(Section.SERVICES), wording));
         sections.of(Section.ACTIONS).stream()

@@ -191,9 +191,12 @@ public final class ServiceSection {
                 actions.actions().values().stream()
                         .map(action -> show(action, actions))
                         .toList(),
-                Stream.concat(
-                                differences(actions.available()).stream(),
-                                ReachabilityProblems.of(actions.available(), records).stream())
+                Stream.of(
+                                differences(actions.available()),
+                                ReachabilityProblems.of(actions.available(), records),
+                                UnreliableStates.flapping(records, page, status, actions.now()),
+                                UnreliableStates.localToSeveral(records, actions.available(), status.nodes()))
+                        .flatMap(List::stream)
                         .toList());
     }
 
@@ -265,7 +268,7 @@ public final class ServiceSection {
                 .toList();
     }
 
-    /** Returns the problems of settings and of reachability that were found when the status was last assembled. */
+    /** Returns the problems of settings, reachability and flapping that were found when the status was last assembled. */
     public List<Problem> differences() {
         return last.differences();
     }

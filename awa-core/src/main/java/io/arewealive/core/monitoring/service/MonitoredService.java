@@ -75,10 +75,10 @@ public final class MonitoredService {
         }
     }
 
-    /** Returns whether the confirmed state is other than running. */
+    /** Returns whether the confirmed state is that of a failed check. */
     public boolean isFailed() {
         return results.confirmed()
-                .filter(finding -> finding.code() != StateCode.RUNNING)
+                .filter(finding -> ServiceRecord.isFailedCheck(finding.code()))
                 .isPresent();
     }
 

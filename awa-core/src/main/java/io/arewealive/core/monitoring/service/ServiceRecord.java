@@ -36,4 +36,9 @@ public record ServiceRecord(
     public static boolean responds(StateCode code) {
         return code == StateCode.RUNNING || code == StateCode.CERTIFICATE_ENDS;
     }
+
+    /** Returns whether a check in this state explains the failures of those that depend on it. A degraded one has passed. */
+    public static boolean isFailedCheck(StateCode code) {
+        return code != StateCode.RUNNING && code != StateCode.DEGRADED;
+    }
 }

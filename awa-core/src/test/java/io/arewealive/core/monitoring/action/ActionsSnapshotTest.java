@@ -222,6 +222,15 @@ class ActionsSnapshotTest {
         assertEquals(List.of(2L), nextOnAllNodes().stream().map(Action::id).toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"a, a", "B, b", "c.example.test, c", "a.example.test, a"})
+    void nodeThatIsNamedLikeTheHostRunsTheAction(String host, String node) {
+        setState("service/web", host, StateCode.STOPPED);
+        add(order("start", "web"), Optional.empty(), OptionalLong.empty(), ActionOptions.DEFAULT);
+
+        assertEquals(1, nextOn(node).size());
+    }
+
     private static ActionOrder order(String type, String name) {
         return new ActionOrder(Level.SERVICES, ActionType.find(type).orElseThrow(), name);
     }

@@ -1,5 +1,6 @@
 package io.arewealive.core.monitoring.execution;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.arewealive.core.failover.context.ControllerContext;
@@ -16,6 +17,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ActionStepsTest {
     @Test
@@ -34,5 +37,27 @@ class ActionStepsTest {
 
         steps.execute(ActionType.START, Map.of());
         assertThrows(IOException.class, () -> steps.execute(ActionType.STOP, Map.of()));
+    }
+
+    /** Programs such as pgrep exit with 1, too, but mean that nothing runs. */
+    @ParameterizedTest
+    @CsvSource({"HTTP WARNING: slow, true", "exit code 1, false"})
+    void failedStopCountsIfAPluginStillReportsAWarning(String detail, boolean runs) {
+        var definition = new ServiceDefinition(
+                Level.SERVICES,
+                Service.named("web").withInterval(Duration.ofMinutes(1), Duration.ofMinutes(1), 0),
+                (now, timeout) -> Finding.of(StateCode.DEGRADED, detail),
+                Map.of("stop", environment -> {
+                    throw new IOException("refused");
+                }),
+                Duration.ZERO);
+        var steps = new ActionSteps(
+                definition, new ControllerContext(1, null, null, null, Optional.empty(), () -> 0, () -> Instant.EPOCH));
+
+        if (runs) {
+            assertThrows(IOException.class, () -> steps.execute(ActionType.STOP, Map.of()));
+        } else {
+            assertDoesNotThrow(() -> steps.execute(ActionType.STOP, Map.of()));
+        }
     }
 }

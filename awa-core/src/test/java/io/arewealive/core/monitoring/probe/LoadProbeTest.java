@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,5 +27,11 @@ class LoadProbeTest {
     @Test
     void usesCoresOfJvmIfListIsMissing() {
         assertEquals(2, LoadProbe.Cores.of(directory.resolve("none"), 2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 5000, 0", "-5000, 0, 0", "5000, 5001, 5000", "-5001, -5000, -5000"})
+    void onlyTheWrongOneOfThreeClocksHasAnOffset(double lower, double upper, double offset) {
+        assertEquals(offset, LoadProbe.Clock.median(List.of(lower, upper)));
     }
 }

@@ -26,7 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -109,5 +111,36 @@ class ServiceProblemsTest {
                 Sections.EMPTY.with(Section.SERVICES, List.of(service)), Instant.EPOCH, Wording.COMMANDS);
 
         assertEquals(expected, problems.get(0).severity());
+    }
+
+    @Test
+    void explainedProblemsDoNotDisplaceAFailure() {
+        List<ServiceStatus> services = IntStream.rangeClosed(1, 30)
+                .mapToObj(number -> new ServiceStatus(
+                        "s" + number,
+                        "tcp",
+                        "tcp",
+                        "",
+                        "",
+                        "127.0.0.1",
+                        StateCode.SILENT,
+                        Instant.EPOCH,
+                        Optional.empty(),
+                        Optional.of("n1"),
+                        Optional.empty(),
+                        Optional.of("in maintenance").filter(any -> number < 30),
+                        List.of(),
+                        Optional.empty()))
+                .toList();
+
+        List<Problem> problems =
+                ServiceProblems.of(Sections.EMPTY.with(Section.SERVICES, services), Instant.EPOCH, Wording.COMMANDS);
+
+        assertEquals(
+                List.of("service s30"),
+                problems.stream()
+                        .filter(each -> each.severity() != Severity.INFO)
+                        .map(Problem::subject)
+                        .toList());
     }
 }

@@ -1,0 +1,131 @@
+package io.arewealive.core.node;
+
+import static io.arewealive.core.node.TestCluster.awaiting;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.arewealive.Awa;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
+import io.arewealive.heartbeat.Finding;
+import io.arewealive.heartbeat.Service;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.Section;
+import io.arewealive.testkit.Ports;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Services and checks that fail only now and then, or that cannot be probed. */
+@EnabledOnOs(OS.LINUX)
+class UnsteadyServicesIT {
+    @TempDir
+    Path directory;
+
+    private TestCluster cluster() {
+        return new TestCluster(directory, Transport.TCP).with("awa.exec.mode", "shell");
+    }
+
+    @Test
+    void oneFailedProbeOfAScheduledCheckCausesNoRepair() {
+        Path seen = directory.resolve("seen");
+        Path repaired = directory.resolve("repaired");
+        try (var cluster = cluster().startAll(Ports.free(), "a")) {
+            Awa a = cluster.node("a");
+
+            schedule(a, "! mkdir " + seen, "touch " + repaired);
+
+            awaiting()
+                    .until(() -> a.status().sections().of(Section.CHECKS).stream()
+                            .anyMatch(check -> check.code() == StateCode.RUNNING));
+            assertFalse(Files.exists(repaired));
+        }
+    }
+
+    @Test
+    void checkThatNeedsItsRepairAgainAndAgainIsAWarning() {
+        Path daemon = directory.resolve("daemon");
+        try (var cluster = cluster().startAll(Ports.free(), "a")) {
+            schedule(cluster.node("a"), "rm " + daemon, "touch " + daemon);
+
+            awaitProblem(cluster.node("a"), "WARNING check-failed .*repaired . times.*");
+        }
+    }
+
+    @Test
+    void flappingServiceIsAWarningWhileItRuns() {
+        var probes = new AtomicInteger();
+        try (var cluster = cluster().startAll(Ports.free(), "a")) {
+            Awa a = cluster.node("a");
+            a.monitoring()
+                    .addService(
+                            Service.named("web").withInterval(Duration.ofSeconds(1), Duration.ofMinutes(1), 0),
+                            (now, timeout) -> probes.incrementAndGet() % 2 == 0
+                                    ? Finding.RUNNING
+                                    : Finding.of(StateCode.WRONG_ANSWER, "down"));
+
+            awaitProblem(a, "WARNING service-flapping .*");
+        }
+    }
+
+    @Test
+    void machineWhoseStatusCommandIsMissingIsUnknown() {
+        try (var cluster = cluster()
+                .with("awa.machines.vm.ip", "127.0.0.9")
+                .with("awa.machines.vm.status", "no-such-program")
+                .startAll(Ports.free(), "a")) {
+            awaitProblem(cluster.node("a"), "WARNING machine-down unknown.*no-such-program.*");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"A, false, wrong answer", "db.test, true, unknown"})
+    void maintenanceCoversAServiceThatNamesTheNodeOrDependsOnItsProbes(String host, boolean stops, String state) {
+        try (var cluster = cluster()) {
+            int port = Ports.free();
+            Awa viewer = cluster.start("b", port, true, 0);
+            Awa a = cluster.start("a", Ports.free(), false, port);
+            cluster.awaitConverged("a", "b");
+            a.monitoring()
+                    .addService(
+                            Service.named("web").withHost(host),
+                            (now, timeout) -> Finding.of(StateCode.WRONG_ANSWER, "down"));
+            awaitProblem(viewer, "CRITICAL service-down .*");
+
+            a.maintenance()
+                    .begin(
+                            a.maintenance().newCommandId(),
+                            Optional.of(a.id()),
+                            Duration.ofHours(1),
+                            "",
+                            Duration.ofMinutes(1))
+                    .orElseThrow();
+            if (stops) {
+                a.close();
+            }
+
+            awaitProblem(viewer, "INFO service-down " + state + ".*a is in maintenance.*");
+        }
+    }
+
+    private static void schedule(Awa node, String command, String action) {
+        node.command(
+                "{level:'checks',command:{action:'schedule',interval:'1s',checks:{q:{type:'command',cooldown:'1s',command:'"
+                        + command + "',action:'" + action + "'}}}}");
+    }
+
+    private static void awaitProblem(Awa node, String regex) {
+        awaiting()
+                .until(
+                        () -> node.status().problems().stream()
+                                .map(each -> each.severity() + " " + each.code().word() + " " + each.message())
+                                .toList(),
+                        problems -> problems.stream().anyMatch(each -> each.matches(regex)));
+    }
+}
