@@ -245,6 +245,40 @@ class FloatingAddressIT {
                 .until(() -> awa(1, "package", "explain", "web").out(), text -> text.contains(ADDRESS + " is taken: "));
     }
 
+    @Test
+    void reportsIpv6AddressThatAnotherHostHas() throws Exception {
+        network.addAddress(CLIENT, IPV6 + "/64");
+        startServers("default");
+
+        assertEquals(0, awa(1, "package", "address", "web", IPV6 + "/64", "--netdev", "eth0").code());
+
+        await().atMost(Box.LONGEST).until(() -> awa(1, "package", "explain", "web").out(), text -> text.contains(" is taken: "));
+    }
+
+    /** The three addresses that the servers request for an announcement belong to a host that they already know. */
+    @Test
+    void announcesAddressWithoutArpingInAFullNetwork() throws Exception {
+        Files.createSymbolicLink(home.resolve("arping"), Path.of("/bin/false"));
+        for (String neighbour : List.of("10.77.0.105", "10.77.0.22", "10.77.0.67")) {
+            network.addAddress(CLIENT, neighbour + "/32");
+            for (int host = 1; host < CLIENT; host++) {
+                shell(host, "echo >/dev/udp/" + neighbour + "/9");
+            }
+        }
+        startServers("default");
+        shell(CLIENT, "ip neighbour add 10.77.0.60 dev eth0 lladdr 02:00:00:00:00:01 nud stale");
+
+        assertEquals(0, awa(1, "package", "address", "web", "10.77.0.60/32").code());
+
+        await().atMost(Box.LONGEST).until(() -> shell(CLIENT, "ip neighbour show 10.77.0.60"), text -> text.contains("lladdr") && !text.contains("02:00:00:00:00:01"));
+    }
+
+    private String shell(int host, String line) {
+        Box.Result result = Launcher.run(home, on(host, List.of("bash", "-c", line)));
+        assertEquals(0, result.code(), result::toString);
+        return result.out();
+    }
+
     /** As when an administrator assigns the address to a new machine by mistake. The package keeps running, because a move would not help. */
     @Test
     void reportsHostThatTakesTheAddressLater() throws Exception {
@@ -392,7 +426,9 @@ class FloatingAddressIT {
         if (isNew) {
             command.addAll(host == 1 ? List.of("--first") : List.of("--join", Namespaces.address(1) + ":7800"));
         }
-        servers.put(host, start(host, "server", Launcher.command(command.toArray(String[]::new))));
+        List<String> line = new ArrayList<>(List.of("env", "PATH=" + home + ":" + System.getenv("PATH")));
+ line.addAll(Launcher.command(command.toArray(String[]::new)));
+ servers.put(host, start(host, "server", line));
     }
 
     /** Waits until the server on this host reports all three as voters and online. */

@@ -71,7 +71,8 @@ final class SystemdCommands {
 
     /**
      * One restart by systemd is reported once, and a second one within ten minutes is a failure: the unit could otherwise crash for ever,
-     * and would not move. The file has the restarts that were seen, and the uptime until which another one is a failure.
+     * and would not move. The file has the restarts that were seen, and the uptime until which another one is a failure. A unit is inactive, with a
+     * pending job, while one that it requires is restarted.
      */
     private static final String RESTARTS = """
             query;
@@ -81,7 +82,7 @@ final class SystemdCommands {
               if [ $((restarts - seen)) -gt $((${up%.*} < until ? 0 : 1)) ]; then
                 echo "ocf-exit-reason:systemd has restarted it repeatedly" >&2; exit 1;
               fi;
-              case $active in activating|deactivating) sleep 0.2; query ;; *) break ;; esac;
+              case $active:$pending in activating:*|deactivating:*|inactive:[1-9]*) sleep 0.2; query ;; *) break ;; esac;
             done;
             if [ "$restarts" -gt "$seen" ] && [ "$active" = active ]; then
               echo "$restarts $((${up%.*} + 600))" >"$AWA_RESOURCE_FILE";

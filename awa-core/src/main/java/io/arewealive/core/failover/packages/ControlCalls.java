@@ -38,6 +38,14 @@ record ControlCalls(PackageControl control, PackageContext context) {
         return isInconclusive ? new CallResult(CallResult.Kind.INCONCLUSIVE, message) : CallResult.failed(message);
     }
 
+    /** Of a script, only success counts, because a syntax error has the exit code of a package that runs partly. */
+    CallResult findStray(PackageDecision.FindStray search) throws InterruptedException {
+        Execution status = control.call(context.exec(), "status", PackageToken.NONE, search.timeout(), false);
+        boolean runsResource =
+                !control.resources().isEmpty() && status.exitCode().orElse(-1) == ControlScript.DEGRADED;
+        return status.isDone() || runsResource ? CallResult.OK : CallResult.failed("it is not known to run");
+    }
+
     CallResult stop(PackageDecision.StopStray stop) throws InterruptedException {
         Execution stopped = control.call(context.exec(), "stop", PackageToken.NONE, stop.timeout(), false);
         return stopped.isDone()

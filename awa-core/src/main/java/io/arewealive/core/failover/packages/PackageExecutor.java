@@ -156,6 +156,8 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         var outside = new ControlCalls(control.orElseThrow(), context);
         if (call instanceof PackageDecision.Probe probe) {
             return () -> outside.probe(probe);
+        } else if (call instanceof PackageDecision.FindStray search) {
+            return () -> outside.findStray(search);
         } else if (call instanceof PackageDecision.StopStray stop) {
             return () -> outside.stop(stop);
         } else if (call instanceof PackageDecision.Fence fence) {
@@ -246,6 +248,11 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     @Override
     public boolean hasReceived(String digest) {
         return context.finalReports().has(digest);
+    }
+
+    @Override
+    public boolean hasExpiredSupervisor() {
+        return candidacy.filter(each -> each.supervisors().last().hasExpired()).isPresent();
     }
 
     @Override

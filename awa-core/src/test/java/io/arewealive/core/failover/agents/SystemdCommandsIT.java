@@ -111,6 +111,14 @@ class SystemdCommandsIT {
         assertEquals(1, call(ResourceAction.MONITOR));
     }
 
+    @Test
+    void checkWaitsForAUnitThatIsRestartedWithOneThatItRequires() throws Exception {
+        state("ActiveState=active Job=");
+        on("show", "echo LoadState=loaded ActiveState=inactive Job=17; exit");
+
+        assertEquals(0, call(ResourceAction.MONITOR));
+    }
+
     private void state(String properties) throws IOException {
         Files.writeString(home.resolve("state"), "LoadState=loaded " + properties + "\n");
     }

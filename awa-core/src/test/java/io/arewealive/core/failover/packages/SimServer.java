@@ -242,7 +242,7 @@ class SimServer implements LocalNode {
                     machine.returned(probe.number(), new CallResult(CallResult.Kind.UNFIT, "the watchdog is in use"));
                 }
             });
-        } else if (request instanceof PackageDecision.Check) {
+        } else if (request instanceof PackageDecision.Check || request instanceof PackageDecision.FindStray) {
             return host.call(Word.STATUS, definition.status(), works -> answer(request, works && host.programRuns));
         } else if (request instanceof PackageDecision.StopStray stop) {
             return host.callStop(stop.timeout(), isStopped -> answer(request, isStopped));
@@ -391,6 +391,11 @@ class SimServer implements LocalNode {
     @Override
     public boolean hasReceived(String digest) {
         return received.contains(digest);
+    }
+
+    @Override
+    public boolean hasExpiredSupervisor() {
+        return supervisor.isEnding();
     }
 
     @Override

@@ -43,6 +43,12 @@ final class SimSupervisor {
         }
     }
 
+    /** Models the expiry of the permission of another package, whose stop takes this long. */
+    void endSlowly(long seconds) {
+        isEnding = true;
+        nextStop = host.cluster.now + seconds * SimCluster.SECOND;
+    }
+
     void tick() {
         isEnding |= !host.server.equals(Optional.of(owner)) || (run.isPresent() && host.cluster.now >= permittedUntil);
         if (isEnding && host.cluster.now >= nextStop) {

@@ -19,7 +19,7 @@ final class KernelArp {
 
     private static final int DISCARD_PORT = 9;
 
-    /** Several destinations, because the kernel sends no request for one that is in its cache. */
+    /** Several destinations, because the kernel sends no request for its own address, or for one that it has just resolved. */
     private static final int[] HOST_BITS = {0x55, 0x2a, 0x7f};
 
     private KernelArp() {}
@@ -31,12 +31,10 @@ final class KernelArp {
         }
     }
 
-    /** Announces an address of this host, by requests for other addresses of its network that have it as their source. */
-    static void announce(InetAddress own, IpPrefix network) throws IOException {
+    /** Announces an address of this host, by a request for a neighbour that has it as its source. */
+    static void announce(InetAddress own, InetAddress neighbour) throws IOException {
         try (var socket = new DatagramSocket(new InetSocketAddress(own, 0))) {
-            for (InetAddress neighbour : neighbours(own, network.length())) {
-                send(socket, neighbour);
-            }
+            send(socket, neighbour);
         }
     }
 

@@ -8,6 +8,7 @@ import io.arewealive.exec.Execution;
 import io.arewealive.exec.Execution.ExecutionOutcome;
 import java.io.IOException;
 import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
@@ -189,9 +190,14 @@ final class PlacedAddress {
     Optional<String> awaitUnique() throws InterruptedException {
         long until = nanos.getAsLong() + UNIQUE_TIMEOUT.toNanos();
         while (isIpv6()) {
-            String shown = call(CALL_TIMEOUT, "ip", "-o", "address", "show", "dev", device, "to", ip())
-                    .out();
-            if (shown.contains("dadfailed")) {
+            Execution listed = call(CALL_TIMEOUT, "ip", "-o", "address", "show", "dev", device, "to", ip());
+            String shown = listed.out();
+            // The kernel deletes a duplicate that has a lifetime, instead of marking it.
+            boolean isDeleted = listed.isDone()
+                    && shown.isBlank()
+                    && validUntilNanos.isPresent()
+                    && nanos.getAsLong() - validUntilNanos.getAsLong() < 0;
+            if (isDeleted || shown.contains("dadfailed")) {
                 return Optional.of(isTaken("another host answers"));
             }
             if (!shown.contains("tentative")) {
@@ -211,7 +217,13 @@ final class PlacedAddress {
             return;
         }
         try {
-            KernelArp.announce(address.prefix().address(), network.orElse(placed));
+            for (InetAddress neighbour : KernelArp.neighbours(
+                    address.prefix().address(), network.orElse(placed).length())) {
+                // The kernel sends no request for a host that is in its cache.
+                var unused =
+                        call(CALL_TIMEOUT, "ip", "neighbour", "flush", "to", neighbour.getHostAddress(), "dev", device);
+                KernelArp.announce(address.prefix().address(), neighbour);
+            }
         } catch (IOException e) {
             // the address expired, or the interface is down
         }

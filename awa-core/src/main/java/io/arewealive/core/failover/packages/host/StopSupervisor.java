@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages.host;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.process.guard.GuardEndpoint;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
  */
 public final class StopSupervisor implements AutoCloseable {
 
+    private static final AsyncLogger LOG = AsyncLogger.of(StopSupervisor.class);
     private static final Path UPTIME = Path.of("/proc/uptime");
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration EXIT_GRACE = Duration.ofMillis(200);
@@ -48,6 +50,7 @@ public final class StopSupervisor implements AutoCloseable {
     private final Process process;
     private final Map<String, CompletableFuture<String>> expected = new ConcurrentHashMap<>();
     private List<GuardEndpoint> successors = List.of();
+    private volatile boolean hasExpired;
 
     /**
      * Starts the shell.
@@ -70,7 +73,8 @@ public final class StopSupervisor implements AutoCloseable {
                         "stop-supervisor.sh",
                         directory.toString(),
                         ProcessBuilder.Redirect.PIPE);
-        threads.single("awa-stop-replies-" + threads.node(), this::listen).start();
+        threads.single("awa-stop-replies-" + threads.node(), () -> listen(threads.node()))
+                .start();
         Files.writeString(directory.resolve(PID), process.pid() + "", US_ASCII);
         Files.deleteIfExists(directory.resolve(SUCCESSOR_MARK));
         ask("watch", here, secret);
@@ -101,6 +105,11 @@ public final class StopSupervisor implements AutoCloseable {
 
     public boolean isAlive() {
         return process.isAlive();
+    }
+
+    /** Returns whether the permission has expired. The shell then stops all packages, and reads no further command. */
+    public boolean hasExpired() {
+        return hasExpired;
     }
 
     /** Returns whether the shell keeps running. One that no longer responds because its work is done gets a moment to end. */
@@ -245,9 +254,15 @@ public final class StopSupervisor implements AutoCloseable {
         pipe.flush();
     }
 
-    private void listen() {
+    private void listen(String node) {
         try (BufferedReader lines = process.inputReader(UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.equals("expired")) {
+                    hasExpired = true;
+                    LOG.warn(
+                            "node={} stops its packages, because a lease was not renewed in time; check the load and the network of the nodes, or increase awa.lease",
+                            node);
+                }
                 String[] words = line.split(" ", -1);
                 boolean stopped = words[0].equals("stopped") && words.length > 2;
                 String beginning = stopped ? "stopped " + words[1] : line.strip();

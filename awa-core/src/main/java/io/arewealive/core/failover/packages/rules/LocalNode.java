@@ -53,6 +53,9 @@ public interface LocalNode {
     /** Returns whether the stop supervisor of an earlier start of this node is still at work. */
     boolean hasFormerSupervisor();
 
+    /** Returns whether the permission of the current stop supervisor has expired, so that no package can start until it is replaced. */
+    boolean hasExpiredSupervisor();
+
     /** Returns whether this is an incarnation of this data directory. After a restore, other directories have had the same node id. */
     boolean isOwnIncarnation(long incarnation);
 

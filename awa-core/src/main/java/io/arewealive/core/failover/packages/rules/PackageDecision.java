@@ -40,6 +40,9 @@ public sealed interface PackageDecision {
     /** Checks whether the package is stopped, outside of a run, and then whether the watchdog works if it is needed. */
     record Probe(long number, Duration timeout, boolean needsWatchdog) implements Call {}
 
+    /** Looks for a run that something else has started since the probe. Succeeds only if the status says that the package runs. */
+    record FindStray(long number, Duration timeout) implements Call {}
+
     /** Calls the stop command outside of a run. */
     record StopStray(long number, Duration timeout) implements Call {}
 

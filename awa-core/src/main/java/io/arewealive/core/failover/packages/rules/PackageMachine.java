@@ -112,7 +112,8 @@ public final class PackageMachine {
         return runs.current()
                 .map(run -> runs.stopProblem().isEmpty() || step.view().isCurrent(run.token()))
                 .orElseGet(() -> (probes.finding() == ProbeRules.Finding.STOPPED || runs.awaitsAdoption(step))
-                        && step.hasControl());
+                        && step.hasControl()
+                        && !step.local().hasExpiredSupervisor());
     }
 
     private void write(PackageStep step, Proposal proposal) {

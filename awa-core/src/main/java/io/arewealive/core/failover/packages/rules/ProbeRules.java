@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 final class ProbeRules {
     private static final Duration FIRST_RETRY = Duration.ofMillis(200);
     private static final Duration MAX_RETRY = Duration.ofSeconds(5);
+    private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(20);
 
     /** The result of the last probe. */
     enum Finding {
@@ -38,6 +39,8 @@ final class ProbeRules {
     private boolean wasBaseMissing;
     private long probeCall;
     private long stopCall;
+    private long searchCall;
+    private long searchedNanos;
     private boolean isStopDue;
     private boolean isOutdated;
     private Optional<String> inability = Optional.empty();
@@ -102,7 +105,21 @@ final class ProbeRules {
             wasBaseMissing = !missingBase(step).isEmpty();
             probeCall = step.call(number -> new PackageDecision.Probe(
                     number, view.definition().status(), view.definition().watchdog()));
+            searchedNanos = step.nanos();
+        } else if (isSearchDue(step)) {
+            searchedNanos = step.nanos();
+            searchCall = step.call(number ->
+                    new PackageDecision.FindStray(number, view.definition().status()));
         }
+    }
+
+    /** An update may start the program on a standby. Nothing waits for this search, and only a probe acts on its result. */
+    private boolean isSearchDue(PackageStep step) {
+        return step.hasElapsed(searchedNanos, SEARCH_INTERVAL)
+                && step.view().round() != PackageView.NO_ROUND
+                && !step.view().isInMaintenance()
+                && !wasNodeInMaintenance
+                && step.view().startedBeside(step.self().id()).isPresent();
     }
 
     void returned(PackageStep step, long number, CallResult result) {
@@ -116,6 +133,8 @@ final class ProbeRules {
         } else if (number == probeCall) {
             probeCall = 0;
             probed(step, result);
+        } else if (number == searchCall && result.isOk()) {
+            repeat();
         }
     }
 

@@ -123,7 +123,8 @@ final class RunRules {
     }
 
     private boolean mayStart(PackageStep step, Lease lease) {
-        if (!lease.holder().exitProofDigest().equals(step.local().stoppedDigest())) {
+        if (!lease.holder().exitProofDigest().equals(step.local().stoppedDigest())
+                || step.local().hasExpiredSupervisor()) {
             candidacy.resign(step, SHORT_DELAY); // the proof of the former stop supervisor would end this lease
             return false;
         }

@@ -6,7 +6,7 @@
 #   held TOKEN LIMIT TROUBLE STOP   registers a package before it starts: the shell command that stops it, its time limit in seconds, and the
 #                            secret that proves that the package could not be stopped
 #   after TOKEN CENTIS FILE ...   delays the stop of a package until the runs with these start files are stopped, at most for this time
-#   until CENTIS             permits all packages to run until this value of /proc/uptime, in hundredths of a second
+#   until CENTIS             permits all packages to run until this value of /proc/uptime, in hundredths of a second; "expired" follows then
 #   stop TOKEN               stops a package now; "stopped TOKEN CODE" follows, with the exit code of its stop command
 #   free TOKEN               removes a stopped package and its files
 #   tell HOST PORT ...       sets the nodes to notify, and replaces the previous list
@@ -85,14 +85,15 @@ finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command
   fi
   while read -r _ group; do [ -z "$group" ] || rmdir "$group"; done 2>/dev/null <"$dir/$1.start"
   remove_addresses "$1" # no process is left that could add them again
-  echo "$code" >"$dir/$1.code"
+  # On a full disk these files stay empty, so their existence must suffice: the second without the first means that the stop has failed.
   read_now
   [ "$code" -ne 0 ] || echo "$now" >"$dir/$1.stopped"
+  echo "$code" >"$dir/$1.code"
   echo "stopped $1 $code"
 }
 
 is_stopped() { # TOKEN
-  read -r code <"$dir/$1.code" && [ "$code" -eq 0 ]
+  [ -e "$dir/$1.stopped" ]
 }
 
 say() { # HOST PORT SECRET
@@ -175,7 +176,10 @@ while :; do
   read_now
   rest=$((until - now)) wait_s=3600
   if [ "$until" -gt 0 ] && [ -n "$held" ]; then
-    if [ "$rest" -le 0 ]; then end; fi
+    if [ "$rest" -le 0 ]; then
+      echo expired
+      end
+    fi
     part=$((rest % 100))
     [ "$part" -ge 10 ] || part=0$part
     wait_s=$((rest / 100)).$part

@@ -20,7 +20,7 @@ survey() { # sets running and permitted
     [ -e "$file" ] && [ ! -e "${file%.*}.stopped" ] || continue
     running=1
     read -r deadline _ <"$file" && [ "${up%.*}${up#*.}" -lt "$deadline" ] || permitted=''
-    if read -r code <"${file%.*}.code" && [ "$code" -ne 0 ]; then permitted=''; fi
+    if [ -e "${file%.*}.code" ] && [ ! -e "${file%.*}.stopped" ]; then permitted=''; fi
   done
 }
 

@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,6 +112,7 @@ class StopSupervisorIT {
 
             try (Socket connection = listener.accept()) {
                 assertTrue(Processes.hasEnded(service.toHandle()), "the package is stopped before the notification");
+                await().atMost(MINUTE).until(supervisor::hasExpired);
                 String line = new String(
                                 connection.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.US_ASCII)
                         .strip();
@@ -299,6 +301,25 @@ class StopSupervisorIT {
             } finally {
                 Files.createFile(free);
                 await().atMost(MINUTE).until(() -> !supervisor.isAlive());
+            }
+        }
+    }
+
+    /** On a full disk, new files stay empty. */
+    @Test
+    void provesAStopWhoseExitCodeCannotBeStored() throws Exception {
+        try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            listener.setSoTimeout((int) MINUTE.toMillis());
+            supervisor.notifySuccessors(List.of(new GuardEndpoint("127.0.0.1", listener.getLocalPort())));
+            supervisor.register(7, MINUTE, STOP_FAILURE_SECRET, "true");
+            Files.createSymbolicLink(supervisor.mark(7, "code"), Path.of("/dev/null"));
+
+            supervisor.extendPermission(() -> Optional.of(Duration.ofMillis(300)));
+
+            try (Socket connection = listener.accept()) {
+                String line = new String(connection.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
+                assertEquals(
+                        supervisor.exitProofDigest(), CrashNotifier.digestOf(line.substring("AWA-ENDED ".length())));
             }
         }
     }

@@ -123,6 +123,15 @@ class WatchdogIT {
         assertTrue(refusal.contains(cause), refusal);
     }
 
+    @Test
+    void failedStopResetsTheHostAlthoughItsExitCodeCannotBeStored() throws Exception {
+        arm("ln -sf /dev/null " + supervisor.mark(RUN, "code") + "; false", () -> LONG);
+
+        assertEquals(1, supervisor.stop(RUN, LONG));
+
+        assertEnd(true);
+    }
+
     private Watchdog watchdog(String file) {
         return new Watchdog(threads, programs.exec(), new WatchdogDevice(home.resolve(file), TIMEOUT), home);
     }

@@ -270,6 +270,11 @@ class TakeoverRulesTest {
         }
 
         @Override
+        public boolean hasExpiredSupervisor() {
+            return false;
+        }
+
+        @Override
         public boolean hasFormerSupervisor() {
             return false;
         }

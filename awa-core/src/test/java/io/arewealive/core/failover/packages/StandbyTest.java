@@ -1,0 +1,74 @@
+package io.arewealive.core.failover.packages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.status.ProblemCode;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What happens on the nodes that do not run the package. */
+@Tag("R16")
+class StandbyTest {
+    private final SimCluster cluster = new SimCluster(1, SimCluster.Fence.NONE);
+    private final SimHost holder = cluster.hosts.get(0);
+    private final SimHost standby = cluster.hosts.get(1);
+
+    StandbyTest() {
+        cluster.define(Map.of("preferred_owner", "n1 n2 n3"));
+        cluster.run(30);
+    }
+
+    @Test
+    void programThatAnUpdateStartsIsFoundAndStopped() {
+        standby.startByHand();
+
+        assertNotEquals(Set.of(), alarmsWithin(100));
+        assertEquals(List.of(holder), cluster.running());
+    }
+
+    @Test
+    void programIsLeftAloneInTheMaintenanceOfItsHost() {
+        standby.isInMaintenance = true;
+        standby.startByHand();
+
+        assertEquals(Set.of(), alarmsWithin(28));
+        assertTrue(standby.programRuns);
+    }
+
+    @Test
+    void statusThatHangsIsNoSecondRunAndDelaysNoMove() {
+        SimHost third = cluster.hosts.get(2);
+        third.behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.HANG);
+        assertEquals(Set.of(), alarmsWithin(200));
+
+        holder.killServer();
+        cluster.run(30);
+
+        assertEquals(List.of(standby), cluster.running());
+    }
+
+    @Test
+    void nodeWhoseSupervisorStillStopsAnotherPackageStartsNothing() {
+        standby.supervisors.get(0).endSlowly(40);
+        cluster.run(1);
+
+        holder.isInMaintenance = true;
+
+        assertEquals(Set.of(), alarmsWithin(30));
+        assertEquals(List.of(cluster.hosts.get(2)), cluster.running());
+    }
+
+    private Set<ProblemCode> alarmsWithin(long seconds) {
+        Set<ProblemCode> alarms = EnumSet.noneOf(ProblemCode.class);
+        for (long end = cluster.now + seconds * SimCluster.SECOND; cluster.now < end; cluster.tick()) {
+            alarms.addAll(cluster.alarms());
+        }
+        return alarms;
+    }
+}
