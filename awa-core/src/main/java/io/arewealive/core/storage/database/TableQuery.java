@@ -2,6 +2,8 @@ package io.arewealive.core.storage.database;
 
 import io.arewealive.show.FailureText;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -19,8 +21,13 @@ public interface TableQuery<T> {
     /** The same with a session that lacks the statement. */
     String UNKNOWN_STATEMENT = "26000";
 
-    /** In PostgreSQL, the table exists, but the user may not read it. */
     String ACCESS_DENIED = "42501";
+
+    /** Finds a table on the search path of PostgreSQL that the user may not read. Without the right to its schema, it seems to be missing. */
+    String DENIED_TABLE = """
+            SELECT n.nspname FROM pg_class t JOIN pg_namespace n ON n.oid = t.relnamespace WHERE t.relname = ?
+            AND n.nspname = ANY (string_to_array(translate(current_setting('search_path'), '" ', ''), ','))
+            AND NOT (has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(t.oid, 'SELECT'))""";
 
     /** Runs the query. */
     T run() throws SQLException;
@@ -38,11 +45,9 @@ public interface TableQuery<T> {
             if (!mayBeMissing(e)) {
                 throw e;
             }
-            if (ACCESS_DENIED.equals(e.getSQLState()) && DatabaseProduct.of(connection) == DatabaseProduct.POSTGRESQL) {
-                // A new table in the user's own schema would hide the existing one, and so start a second cluster.
-                throw new SQLException(
-                        FailureText.firstLine(e) + "; grant the database user access to it", ACCESS_DENIED, e);
-            }
+        }
+        if (DatabaseProduct.of(connection) == DatabaseProduct.POSTGRESQL) {
+            requireNotDenied(connection, createTable.split("[ (]", -1)[2]);
         }
         try (Statement create = connection.createStatement()) {
             create.executeUpdate(createTable);
@@ -58,6 +63,21 @@ public interface TableQuery<T> {
             }
         }
         return run();
+    }
+
+    /** A new table in the user's own schema would hide the existing one, and so start a second cluster. */
+    private static void requireNotDenied(Connection connection, String table) throws SQLException {
+        try (PreparedStatement select = connection.prepareStatement(DENIED_TABLE)) {
+            select.setString(1, table);
+            try (ResultSet found = select.executeQuery()) {
+                if (found.next()) {
+                    throw new SQLException(
+                            "permission denied for " + found.getString(1) + "." + table
+                                    + "; grant the database user access to it and its schema. Only for a separate cluster, create another table",
+                            ACCESS_DENIED);
+                }
+            }
+        }
     }
 
     /** Returns whether an error can mean that the table is missing. SQLite has no SQL states. */

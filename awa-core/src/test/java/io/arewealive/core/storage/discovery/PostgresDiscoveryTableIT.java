@@ -175,10 +175,16 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
         }
     }
 
-    @Test
-    void userWithoutAGrantCreatesNoSecondTableInItsOwnSchema() throws SQLException {
-        execute(CREATE_TABLE, "CREATE USER rotated; CREATE SCHEMA AUTHORIZATION rotated");
-        var table = new DiscoveryTable(database("rotated"), "rotated", true);
+    @ParameterizedTest
+    @CsvSource({"rotated, public", "outsider, closed"})
+    void userWithoutAGrantCreatesNoSecondTableInItsOwnSchema(String user, String schema) throws SQLException {
+        execute(
+                "CREATE SCHEMA IF NOT EXISTS " + schema,
+                "SET search_path = " + schema,
+                CREATE_TABLE,
+                "CREATE USER %1$s; CREATE SCHEMA AUTHORIZATION %1$s; ALTER USER %1$s SET search_path = %1$s, %2$s"
+                        .formatted(user, schema));
+        var table = new DiscoveryTable(database(user), user, true);
 
         String message = assertThrows(SQLException.class, table::list).getMessage();
 
