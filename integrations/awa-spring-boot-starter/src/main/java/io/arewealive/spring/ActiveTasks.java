@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -121,7 +122,7 @@ final class ActiveTasks {
     void proceedIfLeader(LeaderOnly annotation, MethodInvocation invocation) throws Throwable {
         calls.run("the method " + invocation.getMethod().getName(), () -> {
             Leadership leadership = leadership(annotation);
-            leaderCalls.run(leadership.name(), () -> {
+            leaderCalls.runEvenIfClosed(leadership.name(), () -> {
                 if (leadership.isLeader()) {
                     invocation.proceed();
                 }
@@ -131,25 +132,28 @@ final class ActiveTasks {
 
     /**
      * Interrupts leader tasks, and begins no run. Calls of {@link LeaderOnly} methods keep their leaderships, so that no other instance begins the
-     * same work meanwhile. The result completes when all calls have ended.
+     * same work meanwhile; a leader task of the same name is interrupted after them. The result completes when all calls have ended.
      */
     CompletableFuture<?> stop() {
         stopped.complete(true);
         jobs.values().forEach(Registration::close);
         CompletableFuture<?> ended = calls.close();
-        whileLeader.forEach(Leadership::close);
+        List<String> inUse = leaderCalls.names();
+        whileLeader.stream().filter(each -> !inUse.contains(each.name())).forEach(Leadership::close);
+        var unused = leaderCalls.close().thenRun(() -> endCandidacies(whileLeader));
         logWait(ended);
-        return ended.thenRun(this::endCandidacies);
+        return ended.thenRun(() -> endCandidacies(leaderOnly.values()));
     }
 
-    private synchronized void endCandidacies() {
+    private synchronized void endCandidacies(Collection<Leadership> leaderships) {
         if (!isReplaced) {
-            leaderOnly.values().forEach(Leadership::close);
+            leaderships.forEach(Leadership::close);
         }
     }
 
     /** Leaves the candidacies to the tasks of a restarted context, which receive the same objects if a call has outlasted the stop. */
     synchronized void replace() {
+        endCandidacies(whileLeader);
         isReplaced = true;
     }
 
@@ -220,6 +224,7 @@ final class ActiveTasks {
                     task.description() + " must have a unique name, but another job is named " + name);
         }
         TaskWarnings.checkAsync(task);
+        TaskWarnings.checkOtherAnnotations(task);
         TaskWarnings.checkZone(task, attributes, ZoneId.systemDefault());
         JobOptions options = attributes.options().withStopTimeout(stopTimeout());
         for (JobInterceptor interceptor : interceptors(task)) {

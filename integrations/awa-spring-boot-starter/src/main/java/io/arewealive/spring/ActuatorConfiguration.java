@@ -26,8 +26,7 @@ class ActuatorConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(name = "awaHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator awaHealthIndicator(ObjectProvider<Awa> node) {
-            Optional<Awa> awa = Optional.ofNullable(node.getIfUnique());
+        org.springframework.boot.actuate.health.HealthIndicator awaHealthIndicator(Optional<Awa> awa) {
             return () -> {
                 NodeHealth health = awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED);
                 return org.springframework.boot.actuate.health.Health.status(health.status())
@@ -44,8 +43,7 @@ class ActuatorConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(name = "awaHealthIndicator")
-        org.springframework.boot.health.contributor.HealthIndicator awaHealthIndicator(ObjectProvider<Awa> node) {
-            Optional<Awa> awa = Optional.ofNullable(node.getIfUnique());
+        org.springframework.boot.health.contributor.HealthIndicator awaHealthIndicator(Optional<Awa> awa) {
             return () -> {
                 NodeHealth health = awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED);
                 return org.springframework.boot.health.contributor.Health.status(health.status())

@@ -1,8 +1,6 @@
 package io.arewealive.spring;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,15 +12,17 @@ final class RunningCalls {
 
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final Map<String, Integer> counts = new TreeMap<>();
-    private final List<Thread> callers = new ArrayList<>();
     private boolean closed;
+
+    /** The running calls that began before the shutdown. */
+    private int early;
 
     /** A call that may throw {@code E}. */
     interface Call<E extends Throwable> {
         void run() throws E;
     }
 
-    /** Runs the call unless the shutdown has begun. A call that may finish can still make further ones. */
+    /** Runs the call unless the shutdown has begun and all earlier calls have ended. Until then it may be a part of one, also on another thread. */
     <E extends Throwable> void run(String name, Call<E> call) throws E {
         runEvenIfClosed(name, () -> {
             if (isAdmitted()) {
@@ -33,15 +33,15 @@ final class RunningCalls {
 
     /** Runs a call that would otherwise be lost: a run that the node started just before the shutdown. */
     <E extends Throwable> void runEvenIfClosed(String name, Call<E> call) throws E {
-        enter(name);
+        boolean isEarly = enter(name);
         try {
             call.run();
         } finally {
-            exit(name);
+            exit(name, isEarly);
         }
     }
 
-    /** Rejects further calls. The result completes when the running ones have ended. */
+    /** Begins the shutdown. The result completes when the running ones have ended. */
     synchronized CompletableFuture<?> close() {
         closed = true;
         completeIfEnded();
@@ -65,17 +65,18 @@ final class RunningCalls {
     }
 
     private synchronized boolean isAdmitted() {
-        return !closed || Collections.frequency(callers, Thread.currentThread()) > 1;
+        return early > 0;
     }
 
-    private synchronized void enter(String name) {
+    private synchronized boolean enter(String name) {
         counts.merge(name, 1, Integer::sum);
-        callers.add(Thread.currentThread());
+        early += closed ? 0 : 1;
+        return !closed;
     }
 
-    private synchronized void exit(String name) {
+    private synchronized void exit(String name, boolean isEarly) {
+        early -= isEarly ? 1 : 0;
         counts.computeIfPresent(name, (any, count) -> count > 1 ? count - 1 : null);
-        callers.remove(Thread.currentThread());
         notifyAll();
         completeIfEnded();
     }

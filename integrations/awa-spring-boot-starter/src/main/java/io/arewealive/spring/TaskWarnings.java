@@ -34,6 +34,16 @@ final class TaskWarnings {
         }
     }
 
+    static void checkOtherAnnotations(TaskMethod<ClusterScheduled> task) {
+        if (AnnotatedElementUtils.hasAnnotation(task.method(), LeaderOnly.class)) {
+            LOG.warn(
+                    task.description()
+                            + " is also @LeaderOnly, so a run on another instance does nothing and counts as a success; remove @LeaderOnly");
+        } else if (AnnotatedElementUtils.hasAnnotation(task.method(), Scheduled.class)) {
+            LOG.warn(task.description() + " is also @Scheduled, so every instance runs it; remove @Scheduled");
+        }
+    }
+
     static void checkProfile(TaskMethod<LeaderOnly> task) {
         if (task.annotation().value().equals(AnnotationUtils.getDefaultValue(LeaderOnly.class))
                 && AnnotatedElementUtils.hasAnnotation(task.type(), Profile.class)) {

@@ -126,7 +126,7 @@ class AnnotatedTasksIT {
         tasks.onLeader(() -> {
             shutdown.start();
             awaiting().until(() -> successor.events.contains("consuming"));
-            assertFalse(Applications.outsideOfTest(() -> runs(tasks)), "no call begins during the shutdown");
+
             assertFalse(runs(second.getBean(Tasks.class)), "the leadership stays until the running call ends");
             journal.events.add("call ended");
         });

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.Awa;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.MethodBeforeAdvice;
 import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.ObjectFactory;
@@ -60,9 +63,17 @@ class ContextEventsIT {
                 List.of(beans), "awa.first=true", "awa.lease=1m", "spring.lifecycle.timeout-per-shutdown-phase=100ms");
     }
 
-    @Test
-    void callThatFinishesDuringAShutdownStillMakesItsOwnCalls() {
-        var context = start(Service.class);
+    static class ServiceWithTask extends Service {
+        @WhileLeader("application")
+        void relay() throws InterruptedException {
+            new CountDownLatch(1).await();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Service.class, ServiceWithTask.class})
+    void callThatFinishesDuringAShutdownStillMakesItsOwnCalls(Class<?> type) {
+        var context = start(type);
         Service service = context.getBean(Service.class);
         awaiting().until(() -> isCalled(service));
         List<Boolean> called = new ArrayList<>();
@@ -73,7 +84,9 @@ class ContextEventsIT {
             called.add(Applications.outsideOfTest(() -> isCalled(service)));
         });
 
-        assertEquals(List.of(true, false), called, "by the running call, and by another thread");
+        assertEquals(List.of(true, true), called, "by the running call, and by another thread");
+        assertFalse(isCalled(service));
+        assertFalse(context.getBean(Awa.class).failover().isLeader("application"));
     }
 
     @Test

@@ -23,9 +23,11 @@ class StartWarningsIT {
     static class Tasks {
         @Async
         @ClusterScheduled(name = "background", fixedRate = "1h")
+        @LeaderOnly
         void background() {}
 
         @ClusterScheduled(name = "nightly", cron = "0 0 2 * * */2")
+        @Scheduled(cron = "@daily")
         void nightly() {}
 
         @LeaderOnly
@@ -62,6 +64,8 @@ class StartWarningsIT {
                 "background() is @Async",
                 "nightly() has no zone",
                 "rare() is first called",
+                "background() is also @LeaderOnly",
+                "nightly() is also @Scheduled",
                 "is due on other days")) {
             assertTrue(output.getAll().contains(text), text);
         }
