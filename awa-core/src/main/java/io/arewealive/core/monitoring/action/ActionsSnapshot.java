@@ -190,7 +190,7 @@ public record ActionsSnapshot(
                                         each.getKey(), each.getValue().info().host())
                                 && !(isRunning(condition) && isStopped.test(each.getKey()))
                                 && (isRunning(condition)
-                                        ? ServiceRecord.responds(each.getValue().code())
+                                        ? each.getValue().responds()
                                         : each.getValue().code().text().equals(condition.state())))
                 || (condition.level() == Level.INSTANCES && isRunning(condition) && isNodeAt(condition.ip()));
     }

@@ -85,6 +85,11 @@ final class CheckRunner {
     }
 
     CheckResult run(CheckDefinition check, CheckBatch batch) throws InterruptedException {
+        return run(check, batch, 0);
+    }
+
+    /** @param retries how often a failed probe is repeated before a repair, which may restart a program */
+    CheckResult run(CheckDefinition check, CheckBatch batch, int retries) throws InterruptedException {
         Probe probe;
         try {
             if (!kinds.all().containsKey(check.type())) {
@@ -114,9 +119,9 @@ final class CheckRunner {
             return CheckResult.of(node.get(), check.name(), CheckState.UNSUPPORTED, String.valueOf(e.getMessage()));
         }
         Finding finding = probe(probe, check);
-        // A repair may restart a program, so it waits until the failure counts, as an alert does.
-        int retries = batch.isScheduled() && check.action().isPresent() ? ScheduledChecks.RETRIES : 0;
-        for (; retries > 0 && finding.code() != StateCode.RUNNING; retries--) {
+        for (int retry = 0;
+                retry < retries && check.action().isPresent() && finding.code() != StateCode.RUNNING;
+                retry++) {
             Thread.sleep(RETRY_DELAY_MILLIS);
             finding = probe(probe, check);
         }

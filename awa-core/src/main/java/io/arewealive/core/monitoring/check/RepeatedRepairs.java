@@ -5,7 +5,7 @@ import io.arewealive.heartbeat.StateCode;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Notices that a scheduled check passes only because it is repaired again and again. Thread-safe. */
+/** Remembers earlier runs, to notice that a scheduled check passes only because it is repaired again and again. Thread-safe. */
 final class RepeatedRepairs {
     private static final int TOO_MANY = 3;
     private static final long MAX_GAP_NANOS = Duration.ofMinutes(10).toNanos();
@@ -13,9 +13,21 @@ final class RepeatedRepairs {
     private final LongSupplier nanos;
     private long count;
     private long lastNanos;
+    private boolean isFailing;
+    private boolean hasActionRun;
 
     RepeatedRepairs(LongSupplier nanos) {
         this.nanos = nanos;
+    }
+
+    /** Records a failure. A program may need longer to start than its repair waits. */
+    synchronized void failed(boolean ranAction) {
+        isFailing = true;
+        hasActionRun |= ranAction;
+    }
+
+    synchronized boolean isFailing() {
+        return isFailing;
     }
 
     /** Returns the state of a check that has just passed. */
@@ -24,10 +36,12 @@ final class RepeatedRepairs {
         if (now - lastNanos > MAX_GAP_NANOS) {
             count = 0;
         }
-        if (wasRepaired) {
+        if (wasRepaired || hasActionRun) {
             count++;
             lastNanos = now;
         }
+        isFailing = false;
+        hasActionRun = false;
         return count < TOO_MANY
                 ? Finding.RUNNING
                 : Finding.of(

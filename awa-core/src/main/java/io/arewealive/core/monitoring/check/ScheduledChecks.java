@@ -167,7 +167,9 @@ public final class ScheduledChecks implements DefinitionSource {
                 Level.CHECKS,
                 new LocalCheck(check.name(), node).name(),
                 service,
-                (now, timeout) -> finding(checkService.runner().run(check, batch(scheduled, now)), repairs),
+                (now, timeout) -> finding(
+                        checkService.runner().run(check, batch(scheduled, now), repairs.isFailing() ? 0 : RETRIES),
+                        repairs),
                 Map.of(),
                 checkService.runner().longestRun(check),
                 "");
@@ -191,6 +193,7 @@ public final class ScheduledChecks implements DefinitionSource {
         if (result.isHealthy()) {
             return repairs.passed(result.state() == CheckState.REPAIRED);
         }
+        repairs.failed(result.exitCode().isPresent());
         String why = result.reason().orElse("it failed")
                 + result.action().map(action -> "; its action: " + action).orElse("");
         return switch (result.state()) {

@@ -244,7 +244,7 @@ public final class ActionExecutor implements AutoCloseable {
         RegistrySnapshot records = RegistrySnapshot.of(context.records().snapshot());
         return Optional.ofNullable(records.states().get(key))
                 .flatMap(StoredRecord::record)
-                .filter(record -> ServiceRecord.responds(record.code()))
+                .filter(ServiceRecord::responds)
                 .isPresent();
     }
 

@@ -8,7 +8,6 @@ import io.arewealive.core.monitoring.service.ServiceAction;
 import io.arewealive.core.monitoring.service.ServiceDefinition;
 import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.heartbeat.Finding;
-import io.arewealive.heartbeat.StateCode;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -111,11 +110,8 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
         return responds(probe());
     }
 
-    /** The exit code 1 is a warning of a Nagios plugin, which says so. From programs such as pgrep, it means that nothing runs. */
     private static boolean responds(Finding finding) {
-        return ServiceRecord.responds(finding.code())
-                || (finding.code() == StateCode.DEGRADED
-                        && finding.detail().orElse("").contains("WARNING"));
+        return ServiceRecord.responds(finding.code(), finding.detail());
     }
 
     private Finding probe() throws InterruptedException {

@@ -88,7 +88,8 @@ public record ServiceOperations(OperationContext context) {
                     String.join(", ", masters) + " are masters; name the slave that is to replace one of them");
         }
         ServiceStatus slave = selected.stream()
-                .filter(service -> !ActionSequences.isMaster(service) && ServiceRecord.responds(service.code()))
+                .filter(service ->
+                        !ActionSequences.isMaster(service) && ServiceRecord.responds(service.code(), service.problem()))
                 .filter(service -> sequences.can(Level.SERVICES, ActionType.PROMOTE, service.name()))
                 .findFirst()
                 .orElseThrow(() -> new RejectedException("none of "

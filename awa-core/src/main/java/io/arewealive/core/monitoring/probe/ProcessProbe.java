@@ -111,11 +111,9 @@ final class ProcessProbe implements Probe {
                 || hasTitle(process, program);
     }
 
-    /** The executable of another user's process is hidden, and its command line may lack the directory. */
+    /** The executable of another user's process is hidden, and a title such as "nginx: master process" lacks the directory. */
     private static boolean hasTitle(ProcessHandle process, String program) {
-        return first(commandLine(process))
-                        .filter(title -> program.endsWith("/" + title))
-                        .isPresent()
+        return commandLine(process).startsWith(program.substring(program.lastIndexOf('/') + 1) + ": ")
                 && !Files.exists(PROC.resolve(process.pid() + "/exe"));
     }
 

@@ -280,7 +280,7 @@ public final class ServiceMonitor implements AutoCloseable {
                 && Optional.ofNullable(records.states().get(key))
                         .filter(stored -> stored.revision() > desiredRevision)
                         .flatMap(StoredRecord::record)
-                        .filter(record -> ServiceRecord.responds(record.code()))
+                        .filter(ServiceRecord::responds)
                         .isPresent();
         if (isStarted) {
             write(

@@ -32,9 +32,18 @@ public record ServiceRecord(
         return new ServiceRecord(changed, code, since, previous, problem, flapping, monitoredSince, suppressed);
     }
 
-    /** Returns whether a service in this state serves its clients, so that actions treat it as running. */
-    public static boolean responds(StateCode code) {
-        return code == StateCode.RUNNING || code == StateCode.CERTIFICATE_ENDS;
+    public boolean responds() {
+        return responds(code, problem);
+    }
+
+    /**
+     * Returns whether a service in this state serves its clients, so that actions treat it as running. The exit code 1 is a warning if it comes from a
+     * Nagios plugin. From programs such as pgrep, it means that nothing runs.
+     */
+    public static boolean responds(StateCode code, Optional<String> detail) {
+        return code == StateCode.RUNNING
+                || code == StateCode.CERTIFICATE_ENDS
+                || (code == StateCode.DEGRADED && detail.orElse("").matches("([A-Z_]+ WARNING|WARNING -).*"));
     }
 
     /** Returns whether a check in this state explains the failures of those that depend on it. A degraded one has passed. */

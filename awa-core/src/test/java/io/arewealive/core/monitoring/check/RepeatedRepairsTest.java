@@ -26,4 +26,15 @@ class RepeatedRepairsTest {
 
         assertEquals(List.of(30L, 35L, 40L), degraded);
     }
+
+    @Test
+    void repairThatTakesEffectLateCountsOnceForEachFailure() {
+        for (StateCode expected : List.of(StateCode.RUNNING, StateCode.RUNNING, StateCode.DEGRADED)) {
+            repairs.failed(true);
+            repairs.failed(true);
+            repairs.failed(false);
+
+            assertEquals(expected, repairs.passed(false).code());
+        }
+    }
 }

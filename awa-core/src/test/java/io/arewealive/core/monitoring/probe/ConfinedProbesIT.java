@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Probes in a process that, like the installed server, has fewer rights and another view than the tests. */
 @EnabledOnOs(OS.LINUX)
@@ -39,14 +41,16 @@ class ConfinedProbesIT {
         System.out.print(probe.look(Instant.EPOCH, Duration.ofMinutes(1)).code());
     }
 
-    @Test
-    void findsAProgramByItsTitleIfItsExecutableIsHidden() throws Exception {
+    /** A plain name, such as python3, may be that of any other installation. */
+    @ParameterizedTest
+    @CsvSource({"titled: master, RUNNING", "titled, STOPPED"})
+    void findsAProgramByItsTitleIfItsExecutableIsHidden(String title, String state) throws Exception {
         Path program = Files.copy(Path.of("/bin/sleep"), directory.resolve("titled"));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("--x------"));
         Process daemon =
-                new ProcessBuilder("bash", "-c", "exec -a 'titled: master' \"$0\" 300", program.toString()).start();
+                new ProcessBuilder("bash", "-c", "exec -a \"$1\" \"$0\" 300", program.toString(), title).start();
         try {
-            assertEquals("RUNNING", probe("probe=process", "process=" + program));
+            assertEquals(state, probe("probe=process", "process=" + program));
         } finally {
             daemon.destroyForcibly();
         }
