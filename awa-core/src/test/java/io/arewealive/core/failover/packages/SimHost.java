@@ -62,6 +62,10 @@ final class SimHost {
     Optional<SimServer> server = Optional.empty();
     boolean programRuns;
     boolean isRetired;
+
+    /** Whether its status command also sees the program on other hosts. */
+    boolean hasSharedStatus;
+
     HostFacts facts = HostFacts.UNKNOWN;
     boolean hasControl = true;
     boolean isInMaintenance;
@@ -242,5 +246,9 @@ final class SimHost {
     @Override
     public String toString() {
         return name + (isRetired ? "(old)" : "");
+    }
+
+    boolean seesProgram() {
+        return programRuns || (hasSharedStatus && !cluster.running().isEmpty());
     }
 }

@@ -237,13 +237,13 @@ class SimServer implements LocalNode {
                     machine.returned(probe.number(), CallResult.impaired("status cannot be run"));
                     return;
                 }
-                answer(request, works && !host.programRuns);
+                answer(request, works && !host.seesProgram());
                 if (works && !host.programRuns && host.watchdog.isArmed()) {
                     machine.returned(probe.number(), new CallResult(CallResult.Kind.UNFIT, "the watchdog is in use"));
                 }
             });
         } else if (request instanceof PackageDecision.Check || request instanceof PackageDecision.FindStray) {
-            return host.call(Word.STATUS, definition.status(), works -> answer(request, works && host.programRuns));
+            return host.call(Word.STATUS, definition.status(), works -> answer(request, works && host.seesProgram()));
         } else if (request instanceof PackageDecision.StopStray stop) {
             return host.callStop(stop.timeout(), isStopped -> answer(request, isStopped));
         } else if (request instanceof PackageDecision.Detach) {

@@ -21,7 +21,7 @@ class StandbyTest {
 
     StandbyTest() {
         cluster.define(Map.of("preferred_owner", "n1 n2 n3"));
-        cluster.run(30);
+        cluster.run(50);
     }
 
     @Test
@@ -62,6 +62,17 @@ class StandbyTest {
 
         assertEquals(Set.of(), alarmsWithin(30));
         assertEquals(List.of(cluster.hosts.get(2)), cluster.running());
+    }
+
+    @Test
+    void statusThatSeesTheRegularRunCausesNoStop() {
+        var shared = new SimCluster(1, SimCluster.Fence.NONE);
+        shared.hosts.forEach(host -> host.hasSharedStatus = true);
+        shared.define(Map.of());
+
+        shared.run(120);
+
+        assertEquals(List.of(), shared.alarms());
     }
 
     private Set<ProblemCode> alarmsWithin(long seconds) {

@@ -151,7 +151,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return relations.predecessors(name).stream().allMatch(this::runs);
     }
 
-    private boolean runs(String name) {
+    boolean runs(String name) {
         return Optional.ofNullable(packages.packages().get(name))
                 .map(PackageStatus::state)
                 .filter(PackageState::isRunning)

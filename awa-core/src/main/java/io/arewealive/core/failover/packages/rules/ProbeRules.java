@@ -41,6 +41,10 @@ final class ProbeRules {
     private long stopCall;
     private long searchCall;
     private long searchedNanos;
+
+    /** Whether the status tells this host from the one that runs the package, judged by the first search. */
+    private Optional<Boolean> isStatusLocal = Optional.empty();
+
     private boolean isStopDue;
     private boolean isOutdated;
     private Optional<String> inability = Optional.empty();
@@ -106,7 +110,9 @@ final class ProbeRules {
             probeCall = step.call(number -> new PackageDecision.Probe(
                     number, view.definition().status(), view.definition().watchdog()));
             searchedNanos = step.nanos();
-        } else if (isSearchDue(step)) {
+        } else if (!maySearch(step)) {
+            searchedNanos = step.nanos();
+        } else if (step.hasElapsed(searchedNanos, SEARCH_INTERVAL)) {
             searchedNanos = step.nanos();
             searchCall = step.call(number ->
                     new PackageDecision.FindStray(number, view.definition().status()));
@@ -114,8 +120,9 @@ final class ProbeRules {
     }
 
     /** An update may start the program on a standby. Nothing waits for this search, and only a probe acts on its result. */
-    private boolean isSearchDue(PackageStep step) {
-        return step.hasElapsed(searchedNanos, SEARCH_INTERVAL)
+    private boolean maySearch(PackageStep step) {
+        return isStatusLocal.orElse(true)
+                && step.placement().runs(step.view().name())
                 && step.view().round() != PackageView.NO_ROUND
                 && !step.view().isInMaintenance()
                 && !wasNodeInMaintenance
@@ -133,7 +140,21 @@ final class ProbeRules {
         } else if (number == probeCall) {
             probeCall = 0;
             probed(step, result);
-        } else if (number == searchCall && result.isOk()) {
+        } else if (number == searchCall && maySearch(step)) {
+            searched(step, result.isOk());
+        }
+    }
+
+    /** A status that reads a shared file, or asks the address of the package, sees the regular run. A stop on this node could end that. */
+    private void searched(PackageStep step, boolean runs) {
+        if (isStatusLocal.isEmpty()) {
+            isStatusLocal = Optional.of(!runs);
+            if (runs) {
+                step.decide(
+                        new PackageDecision.Warn(
+                                "its status command reports that it runs here, too; stop it here, or let that command check only this host"));
+            }
+        } else if (runs) {
             repeat();
         }
     }

@@ -63,13 +63,17 @@ await_order() { # TOKEN: waits until the first stop of each package that stops b
   done
 }
 
+store() { # FILE TEXT: on a full disk the file stays empty, so its existence must suffice
+  echo "$2" >"$dir/$1" || [ -e "$dir/$1" ] || mv "$dir/$1-spare" "$dir/$1"
+}
+
 finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command, kills remaining processes, removes addresses
   if [ -e "$dir/$1.stopped" ]; then # by the shell before this one. Its commands may need packages that were stopped after it
     echo "stopped $1 0"
     return
   fi
   eval "limit=\$limit_$1 stop=\$stop_$1"
-  : >"$dir/$1.closed"
+  store "$1.closed" ''
   if [ "$stop" = true ]; then remove_addresses "$1"; fi # it has no processes, and other nodes wait only briefly
   start=''
   while read -r each _; do start=$each; done 2>/dev/null <"$dir/$1.start"
@@ -85,10 +89,9 @@ finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command
   fi
   while read -r _ group; do [ -z "$group" ] || rmdir "$group"; done 2>/dev/null <"$dir/$1.start"
   remove_addresses "$1" # no process is left that could add them again
-  # On a full disk these files stay empty, so their existence must suffice: the second without the first means that the stop has failed.
   read_now
-  [ "$code" -ne 0 ] || echo "$now" >"$dir/$1.stopped"
-  echo "$code" >"$dir/$1.code"
+  [ "$code" -ne 0 ] || store "$1.stopped" "$now"
+  store "$1.code" "$code" # without the file above, the stop has failed
   echo "stopped $1 $code"
 }
 
@@ -189,6 +192,7 @@ while :; do
       watch) here=$a secret=$b ;;
       held)
         eval "limit_$a=\$b trouble_$a=\${c%% *} stop_$a=\${c#* }"
+        for file in log closed-spare stopped-spare code-spare; do true >>"$dir/$a.$file"; done # the disk may be full at the stop
         case " $all " in
           *" $a "*) ;; # its stop command was changed
           *) held="$held $a" all="$all $a" ;;

@@ -305,7 +305,7 @@ class StopSupervisorIT {
         }
     }
 
-    /** On a full disk, new files stay empty. */
+    /** On a full disk, new files stay empty, or cannot be created. */
     @Test
     void provesAStopWhoseExitCodeCannotBeStored() throws Exception {
         try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
@@ -313,6 +313,7 @@ class StopSupervisorIT {
             supervisor.notifySuccessors(List.of(new GuardEndpoint("127.0.0.1", listener.getLocalPort())));
             supervisor.register(7, MINUTE, STOP_FAILURE_SECRET, "true");
             Files.createSymbolicLink(supervisor.mark(7, "code"), Path.of("/dev/null"));
+            Files.createSymbolicLink(supervisor.mark(7, "stopped"), directory.resolve("missing/file"));
 
             supervisor.extendPermission(() -> Optional.of(Duration.ofMillis(300)));
 
