@@ -164,7 +164,9 @@ final class NodeServer {
                 uplink.connectionAccepted();
                 inboundHandshake.start(caller);
             } catch (IOException e) {
-                LockSupport.parkNanos(PAUSE_NANOS);
+                if (!serverSocket.isClosed()) {
+                    LockSupport.parkNanos(PAUSE_NANOS);
+                }
             }
         }
     }
