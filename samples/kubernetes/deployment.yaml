@@ -95,6 +95,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            # The default name ends at the first dot, so all pods of a Deployment such as orders-1.4 would have the same.
+            - name: AWA_NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
             - name: AWA_BIND
               valueFrom:
                 fieldRef:

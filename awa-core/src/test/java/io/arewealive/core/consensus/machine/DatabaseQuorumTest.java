@@ -470,6 +470,35 @@ class DatabaseQuorumTest {
         }
     }
 
+    @Test
+    void clusterReportsAnInstanceThatReachesOnlyTheDatabase() {
+        form(1);
+        cluster.cut(1, 2);
+        database.start(2);
+
+        cluster.run(Duration.ofSeconds(70));
+        assertProblem(1, "has not joined");
+
+        cluster.heal();
+        cluster.run(LONG);
+        assertEquals(List.of(), status(1).problems());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stopWarnsIfTheDatabaseMayLackWrites(boolean isUnreachable) {
+        form(2);
+        if (isUnreachable) {
+            database.disconnect(1);
+            database.disconnect(2);
+        }
+        cluster.run(LONG);
+
+        cluster.stop(1, 2);
+
+        assertEquals(isUnreachable, cluster.host(1).logLines.toString().contains("stops while the database"));
+    }
+
     private void form(int size) {
         for (int number = 1; number <= size; number++) {
             database.start(number);

@@ -51,6 +51,7 @@ public final class DatabaseDiscovery implements MachinePart {
     private final SelfFencing selfFencing;
     private final LogTakeover takeover;
     private final CopiedInstances copies;
+    private final OutsideInstances outside;
     private final DiscoveryTimeout timeout;
     private Optional<Request> pending = Optional.empty();
     private Optional<ClusterEntry> claimed = Optional.empty();
@@ -85,6 +86,7 @@ public final class DatabaseDiscovery implements MachinePart {
         this.selfFencing = new SelfFencing(context);
         this.takeover = new LogTakeover(context, view, replication, enter);
         this.copies = new CopiedInstances(context, view);
+        this.outside = new OutsideInstances(context, view);
         this.timeout = new DiscoveryTimeout(setup.timeout().apply(Map.of()));
         this.nextNanos = context.nanos();
         this.earliestNanos = nextNanos;
@@ -252,6 +254,7 @@ public final class DatabaseDiscovery implements MachinePart {
         }
         pending = Optional.empty();
         copies.tableRead(request.sentNanos());
+        outside.tableRead();
         if (request.writes() && listed.applied()) {
             renewed(request);
             nextNanos = now + (context.isSynced() ? timeout().toNanos() / RENEWALS_PER_TIMEOUT : POLL_NANOS);
@@ -323,7 +326,7 @@ public final class DatabaseDiscovery implements MachinePart {
         context.emit(new Effect.LogLine(problem.severity(), problem.message() + "; " + problem.remedy()));
     }
 
-    /** Returns what operators should know: why this node is fenced, cannot use the table, or does not form the cluster. */
+    /** Returns what operators should know: why this node is fenced, cannot use the table, or does not form the cluster; or that others cannot join. */
     public Optional<Problem> problem() {
         return fencing()
                 .or(this::failureProblem)
@@ -332,7 +335,8 @@ public final class DatabaseDiscovery implements MachinePart {
                                 ProblemCode.FORMATION_WAITS,
                                 Severity.WARNING,
                                 waiting.reason(),
-                                waiting.remedy() + loopbackHint())));
+                                waiting.remedy() + loopbackHint())))
+                .or(outside::problem);
     }
 
     private String loopbackHint() {

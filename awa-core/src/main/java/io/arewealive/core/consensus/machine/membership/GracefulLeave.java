@@ -126,11 +126,19 @@ public final class GracefulLeave implements MachinePart {
                 && context.liveness().in(NodeState.ONLINE).size() < 2;
     }
 
-    /** Warns if the remaining nodes cannot decide anything without this one. */
+    /** Warns if the remaining nodes cannot decide anything without this one, or if the database may lack writes. */
     private void warn() {
         Set<NodeId> voters = context.raft().membership().voters();
         Set<NodeId> online = context.liveness().in(NodeState.ONLINE);
         long left = voters.stream().filter(online::contains).count();
+        if (context.raft().membership().usesDatabase()
+                && !context.raft().membership().isOpen()
+                && !context.discovery().isReached()) {
+            context.emit(
+                    new Effect.LogLine(
+                            Severity.WARNING,
+                            "this node stops while the database is unreachable; the writes since then are lost if all voters end without keeping their data directories"));
+        }
         if (context.raft().membership().usesDatabase()
                 || (voters.size() == 2 && context.member().tieBreaker().isReached())) {
             return; // another node continues alone

@@ -1,0 +1,54 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reports instances that renew their rows but do not join. A console that asks the cluster would not see them. Called from the node's loop only. */
+final class OutsideInstances {
+    private static final Duration JOIN_TIME = Duration.ofSeconds(45);
+
+    private final MachineContext context;
+    private final DiscoveryView view;
+    private final Map<String, Long> sinceNanos = new TreeMap<>();
+
+    OutsideInstances(MachineContext context, DiscoveryView view) {
+        this.context = context;
+        this.view = view;
+    }
+
+    void tableRead() {
+        List<String> addresses = view.instances()
+                .filter(entry -> context.isSynced()
+                        && view.isRenewed(entry.node())
+                        && context.state().table().find(entry.node()).isEmpty())
+                .map(InstanceEntry::address)
+                .toList();
+        sinceNanos.keySet().retainAll(addresses);
+        addresses.forEach(address -> sinceNanos.putIfAbsent(address, context.nanos()));
+    }
+
+    /** The row of an instance that has ended counts as renewed for the timeout. */
+    Optional<Problem> problem() {
+        return sinceNanos.entrySet().stream()
+                .filter(each -> context.raft().quorum()
+                        && context.nanos() - each.getValue()
+                                > JOIN_TIME.plus(view.timeout()).toNanos())
+                .findFirst()
+                .map(each -> new Problem(
+                        ProblemCode.NOT_JOINED,
+                        Severity.WARNING,
+                        "instances",
+                        "the instance at " + each.getKey()
+                                + " reaches the database, but has not joined, so it can take no jobs and locks",
+                        "see its status or log; the instances must reach each other on that port"));
+    }
+}
