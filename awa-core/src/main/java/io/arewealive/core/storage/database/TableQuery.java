@@ -67,17 +67,23 @@ public interface TableQuery<T> {
 
     /** A new table in the user's own schema would hide the existing one, and so start a second cluster. */
     private static void requireNotDenied(Connection connection, String table) throws SQLException {
+        String schema;
         try (PreparedStatement select = connection.prepareStatement(DENIED_TABLE)) {
             select.setString(1, table);
             try (ResultSet found = select.executeQuery()) {
-                if (found.next()) {
-                    throw new SQLException(
-                            "permission denied for " + found.getString(1) + "." + table
-                                    + "; grant the database user access to it and its schema. Only for a separate cluster, create another table",
-                            ACCESS_DENIED);
+                if (!found.next()) {
+                    return;
                 }
+                schema = found.getString(1);
             }
+        } catch (SQLException e) {
+            rollBack(connection, e);
+            return; // the catalog need not be readable
         }
+        throw new SQLException(
+                "permission denied for " + schema + "." + table
+                        + "; grant the database user access to it and its schema. Only for a separate cluster, create another table",
+                ACCESS_DENIED);
     }
 
     /** Returns whether an error can mean that the table is missing. SQLite has no SQL states. */

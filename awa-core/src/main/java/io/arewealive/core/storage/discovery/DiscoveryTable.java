@@ -50,6 +50,7 @@ public final class DiscoveryTable {
     private final boolean createsTable;
     private final Uniqueness uniqueness;
     private final AtomicBoolean wasPresent = new AtomicBoolean();
+    private final TableLocation location = new TableLocation();
 
     /** Creates a table that borrows a connection for each call. */
     public DiscoveryTable(DataSource database, String cluster, boolean createsTable) {
@@ -177,10 +178,24 @@ public final class DiscoveryTable {
     private List<DiscoveryRow> selectOrReportLoss(LimitedConnection connection) throws SQLException {
         try {
             List<DiscoveryRow> rows = select(connection);
-            wasPresent.set(true);
+            if (!wasPresent.get()) {
+                location.found(connection);
+                wasPresent.set(true);
+            }
             return rows;
         } catch (SQLException e) {
-            if (TableQuery.mayBeMissing(e) && !SqlConflicts.isConflict(e) && wasPresent.getAndSet(false)) {
+            if (!TableQuery.mayBeMissing(e) || SqlConflicts.isConflict(e)) {
+                throw e;
+            }
+            Optional<String> elsewhere = location.findElsewhere(connection);
+            if (elsewhere.isPresent()) {
+                throw new SQLException(
+                        "it is in " + elsewhere.get()
+                                + ", which this connection does not use; correct its schema, or give AWA a pool of its own",
+                        DATA_ERROR,
+                        e);
+            }
+            if (wasPresent.getAndSet(false)) {
                 LOG.warn(
                         "cluster={} the table awa_discovery has vanished, or may no longer be read; {} (see \"Dump and restore\" in discovery.md)",
                         cluster,

@@ -68,4 +68,17 @@ class MariaDbDiscoveryTableIT extends DiscoveryTableContract {
 
         assertEquals(List.of(), table.list());
     }
+
+    @Test
+    void anotherDatabaseLeadsToNoSecondTable() throws SQLException {
+        execute("CREATE DATABASE tenant");
+        var source = (MariaDbDataSource) database("awa");
+        var table = new DiscoveryTable(source, "tenants", true);
+        table.list();
+
+        source.setUrl(source.getUrl().replace("/awa", "/tenant"));
+
+        String message = assertThrows(SQLException.class, table::list).getMessage();
+        assertTrue(message.contains("it is in awa"), message);
+    }
 }

@@ -209,6 +209,22 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
         }
     }
 
+    /** As with a pooled connection that a request has left in the schema of its tenant. */
+    @Test
+    void anotherSearchPathLeadsToNoSecondTable() throws SQLException {
+        execute("CREATE SCHEMA tenant");
+        var source = (PGSimpleDataSource) database("awa");
+        var table = new DiscoveryTable(source, "tenants", true);
+        table.findOrInsert("a", () -> "first");
+
+        source.setCurrentSchema("tenant");
+        String message = assertThrows(SQLException.class, table::list).getMessage();
+
+        assertTrue(message.contains("it is in public"), message);
+        execute("ALTER TABLE awa_discovery SET SCHEMA tenant");
+        assertEquals(1, table.list().size());
+    }
+
     private static String synchronousCommit(LimitedConnection connection) throws SQLException {
         try (var show = connection.prepare("SHOW synchronous_commit");
                 var result = show.executeQuery()) {

@@ -1,0 +1,67 @@
+package io.arewealive.core.storage.discovery;
+
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.storage.database.DatabaseProduct;
+import io.arewealive.core.storage.database.LimitedConnection;
+import io.arewealive.core.storage.database.TableQuery;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Remembers where the table was found. On a connection with another schema it seems to be lost, and a new one would split the cluster: some instances
+ * would continue with each. Thread-safe.
+ */
+final class TableLocation {
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+    private static final String TABLES_IN_POSTGRESQL =
+            "SELECT oid, relnamespace::regnamespace::text FROM pg_class WHERE relname = 'awa_discovery' AND pg_table_is_visible(oid) = ? LIMIT 1000";
+
+    /** The number of the table in PostgreSQL, which a restore changes and a move does not. Otherwise the name of its database. */
+    private volatile Optional<String> known = Optional.empty();
+
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    void found(LimitedConnection connection) throws SQLException {
+        known = connection.product() == DatabaseProduct.POSTGRESQL
+                ? schemas(connection, true).keySet().stream().findAny()
+                : Optional.ofNullable(connection.jdbc().getCatalog());
+    }
+
+    /** Returns the schema or database of the table that this node has used, if this connection only looks in the wrong place. */
+    Optional<String> findElsewhere(LimitedConnection connection) throws SQLException {
+        if (connection.product() != DatabaseProduct.POSTGRESQL) {
+            String catalog = connection.jdbc().getCatalog();
+            return known.filter(name -> !name.equals(catalog));
+        }
+        Map<String, String> hidden = schemas(connection, false);
+        if (known.isEmpty() && !hidden.isEmpty() && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "the table awa_discovery is not on the search path, but exists in {}; instances that use it there are a separate cluster, and run their own jobs",
+                    hidden.values());
+        }
+        return known.map(hidden::get);
+    }
+
+    /** Returns the schemas of the tables, by their numbers. */
+    private static Map<String, String> schemas(LimitedConnection connection, boolean isVisible) throws SQLException {
+        Map<String, String> schemas = new TreeMap<>();
+        try (PreparedStatement select = connection.prepare(TABLES_IN_POSTGRESQL)) {
+            select.setBoolean(1, isVisible);
+            try (ResultSet rows = select.executeQuery()) {
+                while (rows.next()) {
+                    schemas.put(rows.getString(1), rows.getString(2));
+                }
+            }
+        } catch (SQLException e) {
+            if (!TableQuery.mayBeMissing(e)) { // the catalog need not be readable
+                throw e;
+            }
+        }
+        return schemas;
+    }
+}
