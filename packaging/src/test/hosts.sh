@@ -37,7 +37,7 @@ power_on() {
   for group in $(control_groups "$1"); do mkdir -p "$group"; done
   (
     for group in $(control_groups "$1"); do echo "$BASHPID" >"$group/cgroup.procs"; done
-    exec setsid systemd-nspawn --quiet --boot --register=no --keep-unit --console=passive --resolv-conf=off --link-journal=no \
+    exec setsid systemd-nspawn --quiet --boot --register=no --keep-unit --console=read-only --resolv-conf=off --link-journal=no \
       --directory="$work/$1" --network-namespace-path="/run/netns/$prefix-$1" --capability=CAP_NET_ADMIN "${nspawn_options[@]}"
   ) </dev/null >>"$work/$1.log" 2>&1 &
   echo $! >"$work/$1.pid"
