@@ -250,9 +250,15 @@ class FloatingAddressIT {
         network.addAddress(CLIENT, IPV6 + "/64");
         startServers("default");
 
-        assertEquals(0, awa(1, "package", "address", "web", IPV6 + "/64", "--netdev", "eth0").code());
+        assertEquals(
+                0,
+                awa(1, "package", "address", "web", IPV6 + "/64", "--netdev", "eth0")
+                        .code());
 
-        await().atMost(Box.LONGEST).until(() -> awa(1, "package", "explain", "web").out(), text -> text.contains(" is taken: "));
+        await().atMost(Box.LONGEST)
+                .until(() -> awa(1, "package", "explain", "web").out(), text -> text.contains(" is taken: "));
+        await().atMost(Box.LONGEST)
+                .until(() -> Files.readString(home.resolve("n1.server")).contains("ndisc_notify=1"));
     }
 
     /** The three addresses that the servers request for an announcement belong to a host that they already know. */
@@ -270,7 +276,40 @@ class FloatingAddressIT {
 
         assertEquals(0, awa(1, "package", "address", "web", "10.77.0.60/32").code());
 
-        await().atMost(Box.LONGEST).until(() -> shell(CLIENT, "ip neighbour show 10.77.0.60"), text -> text.contains("lladdr") && !text.contains("02:00:00:00:00:01"));
+        await().atMost(Box.LONGEST)
+                .until(
+                        () -> shell(CLIENT, "ip neighbour show 10.77.0.60"),
+                        text -> text.contains("lladdr") && !text.contains("02:00:00:00:00:01"));
+    }
+
+    /** The hosts have no address of their own in this network, so the first package provides the route. */
+    @Test
+    void addressKeepsItsRouteWhenAnotherOfItsNetworkLeaves() throws Exception {
+        startServers("default");
+        for (String last : List.of("50", "51")) {
+            assertEquals(
+                    0,
+                    awa(
+                                    1,
+                                    "package",
+                                    "address",
+                                    "web" + last,
+                                    "10.78.0." + last + "/24",
+                                    "--netdev",
+                                    "eth0",
+                                    "--nodes",
+                                    "n1")
+                            .code());
+            await().atMost(Box.LONGEST).until(() -> network.hasAddress(1, "10.78.0." + last));
+        }
+
+        assertEquals(0, awa(1, "package", "stop", "web50").code());
+        await().atMost(Box.LONGEST)
+                .until(() -> shell(1, "ip route show 10.78.0.0/24").contains("src 10.78.0.51"));
+
+        assertEquals(0, awa(1, "package", "stop", "web51").code());
+        await().atMost(Box.LONGEST)
+                .until(() -> shell(1, "ip route show 10.78.0.0/24").isBlank());
     }
 
     private String shell(int host, String line) {
@@ -427,8 +466,8 @@ class FloatingAddressIT {
             command.addAll(host == 1 ? List.of("--first") : List.of("--join", Namespaces.address(1) + ":7800"));
         }
         List<String> line = new ArrayList<>(List.of("env", "PATH=" + home + ":" + System.getenv("PATH")));
- line.addAll(Launcher.command(command.toArray(String[]::new)));
- servers.put(host, start(host, "server", line));
+        line.addAll(Launcher.command(command.toArray(String[]::new)));
+        servers.put(host, start(host, "server", line));
     }
 
     /** Waits until the server on this host reports all three as voters and online. */

@@ -107,6 +107,24 @@ class PackageFilesIT {
         }
     }
 
+    @Test
+    void packageContinuesWhileADeploymentReplacesItsScript() throws IOException {
+        try (Boxes servers = Boxes.of(home, 1, box -> MarkerPackage.configure(box, home, "awa.lease=30s\n"))) {
+            Box server = servers.box(1);
+            var feed = new MarkerPackage(home, "feed");
+            Path script = Path.of(feed.write("status_interval=1"));
+            assertEquals(0, server.awa("package", "init", script.toString()).code());
+            feed.awaitState(server, "running on db-1");
+
+            Path away = Files.move(script, home.resolve("away"));
+            feed.awaitState(server, "degraded on db-1");
+            Files.move(away, script);
+
+            feed.awaitState(server, "running on db-1");
+            assertEquals(List.of(), feed.calls("stopping.*"));
+        }
+    }
+
     private static void configure(Box server) {
         MarkerPackage.configure(server, server.directory(), "");
     }

@@ -97,4 +97,9 @@ public record IpPrefix(InetAddress address, int length) {
     public String toString() {
         return ip() + "/" + length;
     }
+
+    /** Returns the network, such as {@code 10.0.0.0/24} for {@code 10.0.0.50/24}. */
+    public IpPrefix withoutHost() throws UnknownHostException {
+        return new IpPrefix(InetAddress.getByAddress(network(address)), length);
+    }
 }

@@ -31,7 +31,15 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
      * @param limits the time that each action needs
      * @param errors why the resource is invalid, each with a remedy
      */
-    record Inspection(Map<ResourceAction, Duration> limits, List<String> errors, List<String> warnings) {}
+    record Inspection(
+            Map<ResourceAction, Duration> limits,
+            List<String> errors,
+            List<String> warnings,
+            Map<ResourceAction, String> warningsWithoutLimit) {
+        public Inspection(Map<ResourceAction, Duration> limits, List<String> errors, List<String> warnings) {
+            this(limits, errors, warnings, Map.of());
+        }
+    }
 
     /** Returns the name in messages, such as {@code resource_2 (ocf:heartbeat:pgsql)}. */
     String label();

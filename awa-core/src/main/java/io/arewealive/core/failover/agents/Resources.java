@@ -131,6 +131,11 @@ public final class Resources {
                 });
                 found.errors().forEach(each -> errors.add(prefix + each));
                 found.warnings().forEach(each -> warnings.add(prefix + each));
+                found.warningsWithoutLimit().forEach((action, text) -> {
+                    if (!resource.limits().containsKey(action) && !properties.containsKey(action.variable())) {
+                        warnings.add(prefix + text);
+                    }
+                });
             } catch (IOException e) {
                 errors.add(prefix + e.getMessage());
             }

@@ -8,6 +8,7 @@ import io.arewealive.exec.Execution;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -15,6 +16,9 @@ import java.util.Map;
 record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limits) implements Resource {
     /** A little more than the 90 seconds after which systemd gives up by default. */
     private static final Duration JOB_LIMIT = Duration.ofSeconds(100);
+
+    /** The times up to that limit, as systemd prints them. */
+    private static final String WITHIN_LIMIT = "[\\d.]+[mu]?s|1min( ([1-3]?\\d|40)s)?";
 
     private static final Duration QUERY_LIMIT = Duration.ofSeconds(20);
 
@@ -38,7 +42,7 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                                         "systemctl",
                                         "show",
                                         "-p",
-                                        "LoadState,UnitFileState,RemainAfterExit",
+                                        "LoadState,UnitFileState,RemainAfterExit,TimeoutStartUSec,TimeoutStopUSec",
                                         "--",
                                         unit),
                                 QUERY_LIMIT)
@@ -58,7 +62,8 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                 lines.contains("LoadState=loaded")
                         ? List.of()
                         : List.of("systemd cannot load it; see why with: systemctl status " + unit),
-                warnings(lines));
+                warnings(lines),
+                longLimits(lines));
     }
 
     /** @param properties the lines of {@code systemctl show} */
@@ -70,6 +75,23 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
         if (properties.contains("RemainAfterExit=yes") || unit.endsWith(".target")) {
             warnings.add(
                     "it stays active without a process, so a crash goes unnoticed; name the unit that has the process, such as postgresql@15-main for postgresql");
+        }
+        return warnings;
+    }
+
+    /** Returns a warning for each action for which systemd waits longer than AWA does by default. */
+    static Map<ResourceAction, String> longLimits(List<String> properties) {
+        Map<ResourceAction, String> warnings = new EnumMap<>(ResourceAction.class);
+        for (String line : properties) {
+            String time = line.substring(line.indexOf('=') + 1);
+            if (line.startsWith("Timeout") && !time.matches(WITHIN_LIMIT)) {
+                ResourceAction action = line.startsWith("TimeoutStart") ? ResourceAction.START : ResourceAction.STOP;
+                warnings.put(
+                        action,
+                        "systemd limits its " + action.word() + " to " + time + ", but AWA takes it for failed after "
+                                + JOB_LIMIT.toSeconds() + " s; state the time that it needs with "
+                                + action.parameter());
+            }
         }
         return warnings;
     }

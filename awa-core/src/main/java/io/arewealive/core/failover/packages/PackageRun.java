@@ -148,6 +148,7 @@ final class PackageRun {
     }
 
     CallResult check() throws InterruptedException {
+        boolean wasAbsent = control.isAbsent();
         Execution status = control.call(context.exec(), "status", token, definition.status(), false);
         Optional<String> problem = addresses.flatMap(HeldAddresses::problem);
         if (problem.isPresent()) {
@@ -159,7 +160,7 @@ final class PackageRun {
                     .map(CallResult::impaired)
                     .orElse(CallResult.OK);
         }
-        if (status.outcome() == ExecutionOutcome.NOT_BEGUN) {
+        if (status.outcome() == ExecutionOutcome.NOT_BEGUN || wasAbsent || control.isAbsent()) {
             return CallResult.impaired(
                     "its state is unknown, and it was not stopped: the status command cannot be started: "
                             + status.err());

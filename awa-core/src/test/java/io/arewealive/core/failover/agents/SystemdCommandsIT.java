@@ -119,6 +119,15 @@ class SystemdCommandsIT {
         assertEquals(0, call(ResourceAction.MONITOR));
     }
 
+    @ParameterizedTest
+    @CsvSource({"5s, 0", "1min 30s, 0", "1min 41s, 1", "10min, 1", "1h, 1", "infinity, 1"})
+    void unitThatMayTakeLongerThanAwaWaitsIsAWarning(String time, int warnings) {
+        assertEquals(
+                warnings,
+                SystemdUnit.longLimits(List.of("LoadState=loaded", "TimeoutStopUSec=" + time))
+                        .size());
+    }
+
     private void state(String properties) throws IOException {
         Files.writeString(home.resolve("state"), "LoadState=loaded " + properties + "\n");
     }

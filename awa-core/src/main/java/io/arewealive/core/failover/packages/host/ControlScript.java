@@ -64,6 +64,11 @@ public record ControlScript(String name, Path file, String node, Optional<Contro
         }
     }
 
+    @Override
+    public boolean isAbsent() {
+        return lines.isEmpty() && !Files.isExecutable(file);
+    }
+
     List<String> warnings() {
         return lines.map(ControlFile::warnings).orElse(List.of());
     }

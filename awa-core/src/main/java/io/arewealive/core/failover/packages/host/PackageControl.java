@@ -16,6 +16,11 @@ public interface PackageControl {
     /** Returns whether there is a command {@code fence}. Every script counts as having one. */
     boolean hasFence();
 
+    /** Returns whether the script cannot be called at this moment, as while a deployment replaces it. */
+    default boolean isAbsent() {
+        return false;
+    }
+
     /**
      * Runs a command and waits until it ends.
      *

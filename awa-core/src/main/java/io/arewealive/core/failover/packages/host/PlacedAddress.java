@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages.host;
 
+import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.values.IpPrefix;
 import io.arewealive.core.failover.packages.records.ServiceAddress;
 import io.arewealive.core.process.NodeExec;
@@ -11,6 +12,8 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +41,10 @@ final class PlacedAddress {
     /** An address that an earlier run left behind expires within this time. */
     private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(7);
 
+    /** The metric of a route that yields to those of the host. */
+    private static final String LAST_RESORT = "4096";
+
+    private static final AsyncLogger LOG = AsyncLogger.of(PlacedAddress.class);
     private static final long POLL_MILLIS = 50;
     private static final Pattern REPLY = Pattern.compile("(?i)reply from \\S+ \\[([0-9a-f:]+)]");
     private static final Pattern NEIGHBOUR = Pattern.compile("lladdr ([0-9a-f:]+)");
@@ -66,12 +73,12 @@ final class PlacedAddress {
         this.device = findDevice(address)
                 .orElseThrow(() -> new IOException("no network interface of this node has an address in the network of "
                         + address + "; name the interface with netdev"));
-        this.network =
-                Optional.ofNullable(NetworkInterface.getByName(device)).flatMap(each -> networkOn(address, each));
+        this.network = findNetwork();
         IpPrefix prefix = address.prefix();
         this.placed = network.isPresent()
                 ? new IpPrefix(prefix.address(), prefix.address().getAddress().length * Byte.SIZE)
                 : prefix;
+        warnUnlessAnnounced();
     }
 
     /** Returns the interface of this host to which the address is assigned. */
@@ -129,6 +136,7 @@ final class PlacedAddress {
                 isIpv6() ? "0" : time); // not preferred as the source of outgoing connections
         if (put.isDone()) {
             validUntilNanos = OptionalLong.of(now + Duration.ofSeconds(seconds).toNanos());
+            keepRoute(seconds);
         }
         boolean isLate = seconds != FOREVER
                 && put.outcome() == ExecutionOutcome.NOT_BEGUN
@@ -139,6 +147,63 @@ final class PlacedAddress {
                 ? Optional.empty()
                 : Optional.of("its address " + ip() + " cannot be assigned to " + device + ": "
                         + put.err().strip());
+    }
+
+    /** The address that provided the route may have been that of another package, and have left. The kernel removes this route with this address. */
+    private void keepRoute(int seconds) throws InterruptedException {
+        try {
+            if (!placed.equals(address.prefix()) && findNetwork().isEmpty()) {
+                String to = address.prefix().withoutHost().toString();
+                var unused = isIpv6()
+                        ? call(
+                                CALL_TIMEOUT,
+                                "ip",
+                                "route",
+                                "replace",
+                                to,
+                                "dev",
+                                device,
+                                "metric",
+                                LAST_RESORT,
+                                "expires",
+                                Integer.toString(seconds))
+                        : call(
+                                CALL_TIMEOUT,
+                                "ip",
+                                "route",
+                                "append",
+                                to,
+                                "dev",
+                                device,
+                                "metric",
+                                LAST_RESORT,
+                                "src",
+                                ip());
+            }
+        } catch (IOException e) {
+            // the interface is gone, which the next renewal reports
+        }
+    }
+
+    private Optional<IpPrefix> findNetwork() throws SocketException {
+        return Optional.ofNullable(NetworkInterface.getByName(device)).flatMap(each -> networkOn(address, each));
+    }
+
+    private void warnUnlessAnnounced() {
+        try {
+            if (isIpv6() && !notifies("all") && !notifies(device)) {
+                LOG.warn(
+                        "the kernel does not announce {}, so clients may need a minute to follow a move; set: sysctl net.ipv6.conf.all.ndisc_notify=1",
+                        ip());
+            }
+        } catch (IOException e) {
+            // the assignment reports an interface without IPv6
+        }
+    }
+
+    private static boolean notifies(String device) throws IOException {
+        return !Files.readString(Path.of("/proc/sys/net/ipv6/conf", device, "ndisc_notify"))
+                .startsWith("0");
     }
 
     /** Removes the address from the interface. */
