@@ -120,7 +120,7 @@ groups:
       - alert: AwaJobUnstable
         expr: >-
           count by (cluster, name) (changes(awa_job_failing[10m]) >= 5)
-          labels:
+        labels:
           severity: warning
         annotations:
           summary: 'The job {{ $labels.name }} has failed repeatedly in the last ten minutes.'
