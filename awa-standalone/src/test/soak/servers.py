@@ -1,10 +1,10 @@
-"""Three servers with packages, a hook, services, checks and backups."""
+"""Three servers with packages, a hook, services, checks, backups and a client that writes."""
 
 import itertools
 import os
 from pathlib import Path
 
-from soak import DIST, NOTHING, Soak, await_online, output
+from soak import DIST, HERE, NOTHING, Soak, await_online, output
 
 soak = Soak("servers")
 PACKAGES = ["web", "db"]
@@ -23,10 +23,12 @@ def record(event: str, name: str) -> str:
 
 
 def start(number: int, *options: str) -> None:
-    # Snapshots are more frequent and events fewer than by default, so that both reach their limits within the run.
+    # Fewer events are kept than by default, so that their table reaches its limit within the run.
     Path(f"n{number}.properties").write_text(f"""
-        awa.snapshot.entries=200
         awa.events.keep=90d, 1000
+        awa.jmx.port={7090 + number}
+        awa.jmx.users.writer.password=only-for-this-test
+        awa.jmx.users.writer.role=operator
         awa.bind=127.0.0.{number}
         awa.http.bind=127.0.0.{number}
         awa.http.port=7880
@@ -82,6 +84,7 @@ def administer() -> str:
     awa("check", "-f", "checks.json")
     awa("kv", "set", "release", str(len(soak.samples)))
     awa("history")
+    assert writer.poll() is None, "see writer.out"
     output("snmpbulkwalk", "-v3", "-l", "authPriv", "-u", "monitor", "-a", "SHA-256", "-A", "look-at-me", "-x", "AES", "-X", "and-not-at-this",
            "127.0.0.1:1161", ".1")
     return NOTHING
@@ -103,4 +106,5 @@ start(3, "--join", "127.0.0.1:7800")
 for name in PACKAGES:
     awa("package", "init", f"packages/{name}.properties")
 awa("check", "schedule", "-f", "checks.json", "--every", "5s")
+writer = soak.spawn("writer", "java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", f"{DIST}/lib/*", HERE / "Writer.java")
 soak.run([move, restart, administer, maintain, change_lease], [*PACKAGES, "proxy"], [], lambda: {"backups": len(os.listdir("backups-1"))})

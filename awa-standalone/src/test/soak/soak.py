@@ -136,5 +136,8 @@ class Soak:
             if time.monotonic() > end and len(self.samples) >= 3:
                 break
         self.judge_resources()
+        for line in Path("n1.out").read_text().splitlines():
+            if " ERROR " in line:
+                self.fault(line)
         print(f"{self.name}: {len(self.samples) - 1} operations, {self.faults} faults")
         raise SystemExit(1 if self.faults else 0)
