@@ -249,6 +249,21 @@ final class NodeConnection {
         close();
     }
 
+    /** Asks the peer to close this connection when it has read everything. Blocks if the peer has stopped reading. */
+    void sendEnd() {
+        sending.lock();
+        try {
+            out.writeInt(CONNECTION_END);
+            out.flush();
+            socket.setSoLinger(false, 0); // a reset would make the first write of a late peer fail
+
+        } catch (IOException e) {
+            close();
+        } finally {
+            sending.unlock();
+        }
+    }
+
     /** Returns whether one of the two nodes has closed this connection because it was idle. */
     boolean isReleased() {
         return isReleased;

@@ -62,7 +62,7 @@ final class NodeServer {
     private final Map<Address, NodeConnection> activeConnections = new HashMap<>();
 
     private final SpareConnections<NodeConnection> spares = new SpareConnections<>();
-    private boolean closed;
+    private volatile boolean closed;
 
     /**
      * The addresses to listen on and to advertise.
@@ -169,6 +169,20 @@ final class NodeServer {
                 }
             }
         }
+    }
+
+    /**
+     * Closes everything when the peers have read the last packets, or after about this time. A peer that writes to a closed connection discards what it
+     * has not read yet, and would take a graceful leave for a crash.
+     */
+    void closeWhenRead(long millis) {
+        closed = true;
+        Util.close(serverSocket);
+        allConnections().forEach(NodeConnection::sendEnd);
+        for (long waited = 0; waited < millis && !allConnections().isEmpty(); waited++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        close();
     }
 
     /** Closes the server socket and all connections immediately. */
@@ -295,7 +309,11 @@ final class NodeServer {
 
         @Override
         public void receive(NodeConnection from, DataInput in, int length) throws Exception {
-            uplink.receive(from, in, length);
+            if (closed) {
+                in.skipBytes(length);
+            } else {
+                uplink.receive(from, in, length);
+            }
         }
 
         @Override

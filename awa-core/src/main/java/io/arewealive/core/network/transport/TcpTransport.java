@@ -61,6 +61,7 @@ public final class TcpTransport extends TP
         implements NodeServer.Uplink, InboundPackets.Receiver, MemberConnections.Connections {
 
     private static final Limits QUEUE = new Limits(4_096, 16L << 20, 4_096);
+    private static final long LINGER_MILLIS = 700;
     private static final int MAX_SENDER_THREADS = 512;
     private static final int MAX_HANDSHAKE_THREADS = 32;
     private static final int MAX_NON_MEMBER_ADDRESSES = 1_024;
@@ -452,7 +453,7 @@ public final class TcpTransport extends TP
         closing = true;
         queues.clear();
         super.stop();
-        server.ifPresent(NodeServer::close);
+        server.ifPresent(each -> each.closeWhenRead(LINGER_MILLIS));
     }
 
     @Override
@@ -475,7 +476,7 @@ public final class TcpTransport extends TP
         closing = true;
         queues.clear();
         super.handleDisconnect();
-        server.ifPresent(NodeServer::close);
+        server.ifPresent(each -> each.closeWhenRead(LINGER_MILLIS));
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.util.DefaultThreadFactory;
@@ -138,6 +139,23 @@ class NodeServerIT {
                 client.close();
             }
         }
+    }
+
+    @Test
+    void keepsAConnectionOpenUntilASlowPeerHasReadTheLastPacket() throws Exception {
+        NodeServer leaving = server(new Inbox());
+        var inbox = new Inbox();
+        NodeServer slow = bound(inbox, 0, 0);
+        leaving.send(slow.localAddress(), List.of(ByteBuffer.wrap(HELLO)));
+        var closing = new Thread(() -> leaving.closeWhenRead(600_000));
+
+        closing.start();
+        await().atMost(1, TimeUnit.MINUTES).until(() -> closing.getState() == Thread.State.TIMED_WAITING);
+        assertTrue(leaving.isConnectedTo(slow.localAddress()));
+
+        slow.start();
+        await().atMost(1, TimeUnit.MINUTES).until(() -> !closing.isAlive());
+        assertEquals(List.of("hello from " + leaving.localAddress()), inbox.packets);
     }
 
     private NodeServer server(Inbox inbox) throws IOException {
