@@ -87,6 +87,8 @@ spec:
             # A pod that the cluster refuses is not ready. One without a quorum is, or it would block the rollout that restores the quorum.
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
               value: readinessState,awa
+            - name: MANAGEMENT_HEALTH_AWA_ENABLED
+              value: "true"
             # Outlasts the pauses under a CPU limit. The tasks of a pod that is killed or hangs move only after this time.
             - name: AWA_LEASE
               value: 10s
