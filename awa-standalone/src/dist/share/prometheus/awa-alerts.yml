@@ -20,7 +20,7 @@ groups:
         expr: >-
           up{job="awa"} == 0
           unless on (job, instance) (max_over_time(awa_quorum[1d]) and on (cluster)
-          count by (cluster) (awa_quorum == 1 or awa_quorum and on (cluster) awa:problem:muted{code="no-quorum"})
+          count by (cluster) (count by (cluster, instance) (awa_quorum == 1 or awa_quorum and on (cluster) awa:problem:muted{code="no-quorum"}))
           >= max by (cluster) (awa_nodes{state="online"}))
         for: 2m
         labels:
@@ -120,10 +120,11 @@ groups:
       - alert: AwaJobUnstable
         expr: >-
           count by (cluster, name) (changes(awa_job_failing[10m]) >= 5)
+          or on (cluster) count by (cluster) (changes(awa_jobs_failed[10m]) >= 5)
         labels:
           severity: warning
         annotations:
-          summary: 'The job {{ $labels.name }} has failed repeatedly in the last ten minutes.'
+          summary: 'Runs of {{ or $labels.name "jobs" }} have failed repeatedly in the last ten minutes.'
       - alert: AwaJobHanging
         expr: count by (cluster, name) (awa_job_state_info{state="hanging"})
         for: 1m

@@ -265,3 +265,26 @@ tests:
         exp_samples:
           - {labels: '{alertname="AwaJobFailed",name="report"}', value: 1}
           - {labels: '{alertname="AwaProblem",code="job-failed"}', value: 1}
+  - name: an unstable job for which Actuator has no gauge
+    interval: 30s
+    input_series:
+      - {series: 'awa_quorum{cluster="c",instance="a"}', values: '1+0x20'}
+      - {series: 'awa_jobs_failed{cluster="c",instance="a"}', values: '0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaJobUnstable"}', value: 1}
+  - name: a node that is scraped twice does not hide one that cannot be scraped
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",job="pods",instance="a"}', values: '1+0x10'}
+      - {series: 'awa_nodes{cluster="c",job="awa",instance="a",state="online"}', values: '2+0x10'}
+      - {series: 'awa_quorum{cluster="c",job="awa",instance="b"}', values: '1 stale'}
+      - {series: 'up{job="awa",instance="b"}', values: '1 0+0x9'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaTargetDown"}', value: 1}

@@ -396,6 +396,14 @@ class CheckAwaIT {
     }
 
     @Test
+    void flappingServiceIsAWarningWhileItRuns() throws Exception {
+        awa.set(Section.SERVICES, List.of(Examples.shop(StateCode.RUNNING, "it is flapping")));
+        awa.report(problem(ProblemCode.SERVICE_FLAPPING, Severity.WARNING, "service shop"));
+
+        assertEquals(1, check("127.0.0.1:" + port, "--service shop").exitCode());
+    }
+
+    @Test
     void warningOfAPackageInMaintenanceCounts() throws Exception {
         awa.report(
                 problem(ProblemCode.PACKAGE_NOT_RUNNING, Severity.WARNING, "package db"),
