@@ -33,6 +33,7 @@ class LeadershipsIT {
     void showsLeaderWithReasonsAndRepairsUnreadableRecord() {
         try (Box server = new Box(home, "db-1").withoutDatabase()) {
             server.start("--first").awaitServing();
+            assertEquals(0, server.awa("config", "set", "awa.lease", "10s").code());
             try (Awa first = join(server, "web-1");
                     Awa second = join(server, "web-2")) {
                 Leadership leadership = first.failover().leadership("report");

@@ -1,6 +1,7 @@
 package io.arewealive.standalone.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -23,16 +24,32 @@ final class LogLines {
             Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z (INFO |WARN |ERROR) node=db-\\d \\S.*"
                     + "|awa: node db-\\d (of cluster \\S+ serves at .*|stops)");
 
+    private static final String RAFT_LEADER = ".* Raft leader (is known )?in term \\d+";
+
     private LogLines() {}
+
+    private static String toSeconds(String line) {
+        return line.replaceFirst("^(\\S+:\\d\\d)\\.\\d{3}Z", "$1");
+    }
 
     static void assertOneLinePerEvent(Box box) {
         List<String> lines = box.log().lines().toList();
         for (String line : lines) {
             assertTrue(LINE.matcher(line).matches(), () -> box.name() + ": " + line);
         }
+        // On a busy machine, a node can lose and find its leader twice in a second. Each of these lines must report a
+        // change.
+        List<String> leaders = lines.stream()
+                .filter(line -> line.matches(RAFT_LEADER))
+                .map(LogLines::toSeconds)
+                .toList();
+        for (int i = 1; i < leaders.size(); i++) {
+            assertNotEquals(leaders.get(i - 1), leaders.get(i));
+        }
         Map<String, Long> counts = lines.stream()
+                .filter(line -> !line.matches(RAFT_LEADER))
                 .filter(line -> !line.contains(REPORTED_BY_OTHERS))
-                .map(line -> line.replaceFirst("^(\\S+:\\d\\d)\\.\\d{3}Z", "$1"))
+                .map(LogLines::toSeconds)
                 .collect(Collectors.groupingBy(line -> line, TreeMap::new, Collectors.counting()));
         counts.values().removeIf(count -> count == 1);
         assertEquals(Map.of(), counts, () -> box.name() + " logged a line twice within a second");
