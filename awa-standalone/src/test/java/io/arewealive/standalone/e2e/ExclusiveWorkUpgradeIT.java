@@ -150,6 +150,9 @@ class ExclusiveWorkUpgradeIT {
             for (int port : ports) {
                 processes.add(startJob(earlier.classPath(), port, peers));
             }
+            // Without leases, runs can overlap while the cluster forms, before any node is upgraded.
+            awaitRuns(processes.size());
+            List<String> formerOverlaps = lines("overlap ");
             for (int i = 0; i < ports.size(); i++) {
                 awaitRuns(processes.size());
                 processes.get(i).getOutputStream().close();
@@ -160,7 +163,7 @@ class ExclusiveWorkUpgradeIT {
 
             List<String> runs = lines("run ");
             assertEquals(runs.stream().distinct().sorted().toList(), runs);
-            assertEquals(List.of(), lines("overlap "));
+            assertEquals(formerOverlaps, lines("overlap "));
         } finally {
             for (Process process : processes) {
                 process.destroyForcibly().waitFor();
