@@ -124,10 +124,12 @@ final class TcpProbe implements Probe {
 
     @Override
     public Finding look(Instant now, Duration timeout) throws IOException {
-        if (new InetSocketAddress(host, port).isUnresolved()) {
+        InetAddress[] addresses;
+        try {
+            addresses = InetAddress.getAllByName(host);
+        } catch (UnknownHostException e) {
             throw new UnknownHostException("the name " + host + " is not known");
         }
-        InetAddress[] addresses = InetAddress.getAllByName(host);
         for (int i = 0; ; i++) {
             try {
                 return probe(new InetSocketAddress(addresses[i], port), Math.toIntExact(timeout.toMillis()));

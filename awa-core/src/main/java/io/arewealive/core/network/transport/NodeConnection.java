@@ -236,27 +236,21 @@ final class NodeConnection {
     /** Tells the peer that this connection is no longer needed, and closes it. Blocks if the peer has stopped reading. */
     void release() {
         isReleased = true;
-        sending.lock();
-        try {
-            out.writeInt(CONNECTION_RELEASE);
-            out.flush();
-            socket.setSoLinger(false, 0); // so that this is still delivered
-        } catch (IOException e) {
-            // the connection has ended already
-        } finally {
-            sending.unlock();
-        }
+        sendLast(CONNECTION_RELEASE);
         close();
     }
 
     /** Asks the peer to close this connection when it has read everything. Blocks if the peer has stopped reading. */
     void sendEnd() {
+        sendLast(CONNECTION_END);
+    }
+
+    private void sendLast(int marker) {
         sending.lock();
         try {
-            out.writeInt(CONNECTION_END);
+            out.writeInt(marker);
             out.flush();
-            socket.setSoLinger(false, 0); // a reset would make the first write of a late peer fail
-
+            socket.setSoLinger(false, 0); // so that this is still delivered
         } catch (IOException e) {
             close();
         } finally {

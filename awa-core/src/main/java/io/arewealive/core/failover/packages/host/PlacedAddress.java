@@ -140,9 +140,7 @@ final class PlacedAddress {
         }
         boolean isLate = seconds != FOREVER
                 && put.outcome() == ExecutionOutcome.NOT_BEGUN
-                && validUntilNanos.isPresent()
-                && nanos.getAsLong() - validUntilNanos.getAsLong()
-                        < 0; // there is time for another renewal before it expires
+                && isWithinLifetime(); // there is time for another renewal before it expires
         return put.isDone() || isLate || put.exitCode().equals(OptionalLong.of(PackageToken.FORBIDDEN))
                 ? Optional.empty()
                 : Optional.of("its address " + ip() + " cannot be assigned to " + device + ": "
@@ -258,10 +256,7 @@ final class PlacedAddress {
             Execution listed = call(CALL_TIMEOUT, "ip", "-o", "address", "show", "dev", device, "to", ip());
             String shown = listed.out();
             // The kernel deletes a duplicate that has a lifetime, instead of marking it.
-            boolean isDeleted = listed.isDone()
-                    && shown.isBlank()
-                    && validUntilNanos.isPresent()
-                    && nanos.getAsLong() - validUntilNanos.getAsLong() < 0;
+            boolean isDeleted = listed.isDone() && shown.isBlank() && isWithinLifetime();
             if (isDeleted || shown.contains("dadfailed")) {
                 return Optional.of(isTaken("another host answers"));
             }
@@ -293,6 +288,10 @@ final class PlacedAddress {
             // the address expired, or the interface is down
         }
         var unused = call(most, "arping", "-U", "-c", "1", "-I", device, ip());
+    }
+
+    private boolean isWithinLifetime() {
+        return validUntilNanos.isPresent() && nanos.getAsLong() - validUntilNanos.getAsLong() < 0;
     }
 
     private String isTaken(String byWhom) {
