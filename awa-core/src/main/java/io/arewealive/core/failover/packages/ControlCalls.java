@@ -43,7 +43,12 @@ record ControlCalls(PackageControl control, PackageContext context) {
         Execution status = control.call(context.exec(), "status", PackageToken.NONE, search.timeout(), false);
         boolean runsResource =
                 !control.resources().isEmpty() && status.exitCode().orElse(-1) == ControlScript.DEGRADED;
-        return status.isDone() || runsResource ? CallResult.OK : CallResult.failed("it is not known to run");
+        if (status.isDone() || runsResource) {
+            return CallResult.impaired("it runs");
+        }
+        return status.exitCode().orElse(-1) == ControlScript.STOPPED
+                ? CallResult.OK
+                : CallResult.failed("its state is unknown");
     }
 
     CallResult stop(PackageDecision.StopStray stop) throws InterruptedException {

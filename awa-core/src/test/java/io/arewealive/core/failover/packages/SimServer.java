@@ -242,7 +242,12 @@ class SimServer implements LocalNode {
                     machine.returned(probe.number(), new CallResult(CallResult.Kind.UNFIT, "the watchdog is in use"));
                 }
             });
-        } else if (request instanceof PackageDecision.Check || request instanceof PackageDecision.FindStray) {
+        } else if (request instanceof PackageDecision.FindStray search) {
+            return host.call(Word.STATUS, search.timeout(), works -> {
+                CallResult found = host.seesProgram() ? CallResult.impaired("it runs") : CallResult.OK;
+                machine.returned(search.number(), works ? found : CallResult.failed("unknown"));
+            });
+        } else if (request instanceof PackageDecision.Check) {
             return host.call(Word.STATUS, definition.status(), works -> answer(request, works && host.seesProgram()));
         } else if (request instanceof PackageDecision.StopStray stop) {
             return host.callStop(stop.timeout(), isStopped -> answer(request, isStopped));

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What happens on the nodes that do not run the package. */
 @Tag("R16")
@@ -64,12 +66,20 @@ class StandbyTest {
         assertEquals(List.of(cluster.hosts.get(2)), cluster.running());
     }
 
-    @Test
-    void statusThatSeesTheRegularRunCausesNoStop() {
+    @ParameterizedTest
+    @EnumSource(names = {"SUCCEED", "FAIL"})
+    void statusThatSeesTheRegularRunCausesNoStop(SimHost.Behavior firstSearch) {
         var shared = new SimCluster(1, SimCluster.Fence.NONE);
         shared.hosts.forEach(host -> host.hasSharedStatus = true);
         shared.define(Map.of());
 
+        shared.run(18);
+        assertEquals(1, shared.running().size());
+        shared.hosts.stream()
+                .filter(host -> !host.programRuns)
+                .forEach(host -> host.behaviors.put(SimHost.Word.STATUS, firstSearch));
+        shared.run(40);
+        shared.hosts.forEach(host -> host.behaviors.clear());
         shared.run(120);
 
         assertEquals(List.of(), shared.alarms());

@@ -40,7 +40,7 @@ public sealed interface PackageDecision {
     /** Checks whether the package is stopped, outside of a run, and then whether the watchdog works if it is needed. */
     record Probe(long number, Duration timeout, boolean needsWatchdog) implements Call {}
 
-    /** Looks for a run that something else has started since the probe. Succeeds only if the status says that the package runs. */
+    /** Looks for a run that something else has started since the probe. The result is OK if it is stopped, IMPAIRED if it runs, and otherwise unknown. */
     record FindStray(long number, Duration timeout) implements Call {}
 
     /** Calls the stop command outside of a run. */

@@ -42,7 +42,7 @@ final class ProbeRules {
     private long searchCall;
     private long searchedNanos;
 
-    /** Whether the status tells this host from the one that runs the package, judged by the first search. */
+    /** Whether the status tells this host from the one that runs the package, judged by the first search that has an answer. */
     private Optional<Boolean> isStatusLocal = Optional.empty();
 
     private boolean isStopDue;
@@ -140,8 +140,8 @@ final class ProbeRules {
         } else if (number == probeCall) {
             probeCall = 0;
             probed(step, result);
-        } else if (number == searchCall && maySearch(step)) {
-            searched(step, result.isOk());
+        } else if (number == searchCall && result.kind() != CallResult.Kind.FAILED && maySearch(step)) {
+            searched(step, !result.isOk());
         }
     }
 
