@@ -236,10 +236,15 @@ public record ActionsSnapshot(
                         .thenComparing(prober -> RendezvousHash.of(key, prober.node())));
     }
 
+    /** A similar name counts only if no node has exactly this host. */
     private boolean isOn(NodeId id, Optional<String> host) {
+        if (host.isEmpty()) {
+            return false;
+        }
+        boolean isExact = nodes.stream().anyMatch(node -> ServiceHosts.isOf(node, host.get()));
         return nodes.stream()
-                .anyMatch(node -> node.id().equals(id)
-                        && host.filter(name -> ServiceHosts.isLikelyOf(node, name))
-                                .isPresent());
+                .filter(node -> node.id().equals(id))
+                .anyMatch(node ->
+                        isExact ? ServiceHosts.isOf(node, host.get()) : ServiceHosts.isLikelyOf(node, host.get()));
     }
 }

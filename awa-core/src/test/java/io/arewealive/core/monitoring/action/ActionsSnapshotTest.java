@@ -45,6 +45,7 @@ class ActionsSnapshotTest {
     private final Map<String, ServiceRecord> states = new TreeMap<>();
     private final Set<String> inMaintenance = new HashSet<>();
     private final Map<String, NodeState> nodes = new TreeMap<>();
+    private final Map<String, String> hosts = new TreeMap<>();
     private Instant now = NOON;
 
     ActionsSnapshotTest() {
@@ -231,6 +232,16 @@ class ActionsSnapshotTest {
         assertEquals(1, nextOn(node).size());
     }
 
+    @ParameterizedTest
+    @CsvSource({"a.example.test, b", "b.example.test, a"})
+    void nodeThatHasTheHostPrecedesOneThatIsOnlyNamedLikeIt(String host, String node) {
+        hosts.put(node, host);
+        setState("service/web", host, StateCode.STOPPED);
+        add(order("start", "web"), Optional.empty(), OptionalLong.empty(), ActionOptions.DEFAULT);
+
+        assertEquals(1, nextOn(node).size());
+    }
+
     private static ActionOrder order(String type, String name) {
         return new ActionOrder(Level.SERVICES, ActionType.find(type).orElseThrow(), name);
     }
@@ -301,7 +312,7 @@ class ActionsSnapshotTest {
         return new NodeStatus(
                 id(name),
                 name,
-                "10.0.0." + (name.charAt(0) - 'a' + 1),
+                hosts.getOrDefault(name, "10.0.0." + (name.charAt(0) - 'a' + 1)),
                 7_800,
                 nodes.get(name),
                 Role.VOTER,
