@@ -44,10 +44,12 @@ import java.util.stream.Stream;
 /** Assembles the status of services, instances, checks and actions from the replicated records. Thread-safe. */
 public final class ServiceSection {
 
+    private static final CachedStatus NOTHING = new CachedStatus(
+            Optional.empty(), Instant.MAX, Instant.MIN, List.of(), List.of(), List.of(), List.of(), List.of());
+
     private final Supplier<Instant> wall;
 
-    private volatile CachedStatus last = new CachedStatus(
-            Optional.empty(), Instant.MAX, Instant.MIN, List.of(), List.of(), List.of(), List.of(), List.of());
+    private volatile CachedStatus last = NOTHING;
 
     /** @param wall the current time, which ends maintenance windows */
     public ServiceSection(Supplier<Instant> wall) {
@@ -151,6 +153,7 @@ public final class ServiceSection {
 
         RegistrySnapshot page = RegistrySnapshot.of(records);
         if (page.isEmpty()) {
+            last = NOTHING;
             return sections;
         }
         Instant now = wall.get();
