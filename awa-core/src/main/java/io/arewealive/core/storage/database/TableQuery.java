@@ -78,6 +78,9 @@ public interface TableQuery<T> {
             }
         } catch (SQLException e) {
             rollBack(connection, e);
+            if (!mayBeMissing(e)) {
+                throw e;
+            }
             return; // the catalog need not be readable
         }
         throw new SQLException(
