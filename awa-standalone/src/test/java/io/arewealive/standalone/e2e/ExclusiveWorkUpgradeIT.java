@@ -152,7 +152,7 @@ class ExclusiveWorkUpgradeIT {
             }
             // Without leases, runs can overlap while the cluster forms, before any node is upgraded.
             awaitRuns(processes.size());
-            List<String> formerOverlaps = lines("overlap ");
+            List<String> formerOverlaps = commit.equals("bd1f8b54") ? lines("overlap ") : List.of();
             for (int i = 0; i < ports.size(); i++) {
                 awaitRuns(processes.size());
                 processes.get(i).getOutputStream().close();
