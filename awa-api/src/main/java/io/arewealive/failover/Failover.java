@@ -204,4 +204,12 @@ public interface Failover {
     default long lostLeases() {
         return 0;
     }
+
+    /**
+     * For frameworks that close the objects of an application before its node: begins no further run of any job on this node, and waits until those in
+     * progress have ended or are interrupted. This cannot be undone. A node for tests may do nothing.
+     *
+     * @param stopTimeout applies to the jobs that have none
+     */
+    default void finishJobs(Duration stopTimeout) {}
 }

@@ -316,10 +316,15 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         return closing && locks.isDone() && elections.isDone() && schedules.isDone();
     }
 
+    @Override
+    public void finishJobs(Duration stopTimeout) {
+        jobs.finish(stopTimeout);
+    }
+
     /** Begins no further run of a job, and waits for those in progress and for the leaderships with a stop timeout. */
     public void finishWork() {
         long startNanos = now();
-        leaderships.finishAround(jobs::finish);
+        leaderships.finishAround(() -> finishJobs(JobOptions.DEFAULT_STOP_TIMEOUT));
         hasWaitedForWork = now() - startNanos > STOP_TIMEOUT.toNanos();
     }
 

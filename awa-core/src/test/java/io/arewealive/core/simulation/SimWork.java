@@ -113,7 +113,7 @@ final class SimWork {
         isClosed = true;
         report(0, locks::close);
         report(0, () -> LEADERSHIPS.forEach(leaderships::withdraw));
-        report(0, () -> jobs.withdrawAll(now()));
+        report(0, () -> jobs.withdrawAll(JobOptions.DEFAULT_STOP_TIMEOUT, now()));
     }
 
     void processEnded(String proof, long delay) {

@@ -84,7 +84,7 @@ final class InMemoryJob {
     /** Removes the job because the node stops, and returns the real time that its run has to finish. */
     Duration withdraw() {
         registered = Optional.empty();
-        rules.withdrawAll(advanceNanos());
+        rules.withdrawAll(JobOptions.DEFAULT_STOP_TIMEOUT, advanceNanos());
         evaluate();
         return stopTimeout;
     }

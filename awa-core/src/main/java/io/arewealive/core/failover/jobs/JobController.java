@@ -20,6 +20,7 @@ import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.JobCalls;
 import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -197,11 +198,11 @@ public final class JobController {
         }
     }
 
-    /** Begins no further run, and waits for those in progress, each up to its stop timeout. */
-    public void finish() {
-        withdrawAll();
+    /** Begins no further run, and waits for those in progress, each up to its stop timeout or else the given one. */
+    public void finish(Duration stopTimeout) {
+        withdrawAll(stopTimeout);
         try {
-            runs.awaitRuns();
+            runs.awaitRuns(stopTimeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -209,13 +210,13 @@ public final class JobController {
 
     /** Begins no further run, and interrupts those in progress. */
     public void abort() {
-        withdrawAll();
+        withdrawAll(JobOptions.DEFAULT_STOP_TIMEOUT);
         runs.interruptAll();
     }
 
-    private synchronized void withdrawAll() {
+    private synchronized void withdrawAll(Duration stopTimeout) {
         isClosing = true;
         runs.removeAll();
-        rulesThread.execute(() -> rules.withdrawAll(threads.nowNanos()));
+        rulesThread.execute(() -> rules.withdrawAll(stopTimeout, threads.nowNanos()));
     }
 }

@@ -37,11 +37,11 @@ final class JobThreads {
     /** One registration of a job. */
     static final class Task {
         private final JobTask work;
-        private final Duration stopTimeout;
+        private final Optional<Duration> stopTimeout;
 
         Task(JobTask work, JobOptions options) {
             this.work = work;
-            this.stopTimeout = options.stopTimeout().orElse(JobOptions.DEFAULT_STOP_TIMEOUT);
+            this.stopTimeout = options.stopTimeout();
         }
     }
 
@@ -161,12 +161,12 @@ final class JobThreads {
     }
 
     /** Waits until each run has ended or has been interrupted, except for one that is the caller. */
-    synchronized void awaitRuns() throws InterruptedException {
+    synchronized void awaitRuns(Duration defaultTimeout) throws InterruptedException {
         long startNanos = threads.nowNanos();
         for (Map.Entry<String, Running> each : Map.copyOf(running).entrySet()) {
             Running run = each.getValue();
-            long untilNanos =
-                    startNanos + run.task.stopTimeout.plus(INTERRUPTION_MARGIN).toNanos();
+            Duration timeout = run.task.stopTimeout.orElse(defaultTimeout);
+            long untilNanos = startNanos + timeout.plus(INTERRUPTION_MARGIN).toNanos();
             while (running.containsKey(each.getKey())
                     && !Thread.currentThread().equals(run.thread)
                     && untilNanos - threads.nowNanos() > 0) {

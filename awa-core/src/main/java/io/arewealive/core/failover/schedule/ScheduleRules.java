@@ -163,14 +163,12 @@ public final class ScheduleRules {
                 .ifPresent(job -> job.withdraw(timeAfterRemoval(job.definition.options()), nowNanos));
     }
 
-    /** Removes all jobs from this node, which stops. */
-    public void withdrawAll(long nowNanos) {
+    /** Removes all jobs from this node, which stops. The stop timeout applies to those that have none. */
+    public void withdrawAll(Duration stopTimeout, long nowNanos) {
         isClosing = true;
         agenda.addAll();
         for (ScheduledJob job : jobs.values()) {
-            job.withdraw(
-                    job.definition.options().stopTimeout().or(() -> Optional.of(JobOptions.DEFAULT_STOP_TIMEOUT)),
-                    nowNanos);
+            job.withdraw(job.definition.options().stopTimeout().or(() -> Optional.of(stopTimeout)), nowNanos);
         }
     }
 

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.JobState;
 import io.arewealive.failover.Schedule;
+import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,7 +26,7 @@ class InterruptedRunsTest {
     @Test
     void failureByADeploymentNamesTheOptionThatRepeatsTheRun() {
         JobCluster cluster = running(RETRIES);
-        cluster.a.rules.withdrawAll(cluster.nanos());
+        cluster.a.rules.withdrawAll(JobOptions.DEFAULT_STOP_TIMEOUT, cluster.nanos());
         cluster.run(4_000);
         cluster.a.rules.ended(JobCluster.JOB, Optional.of(new InterruptedException().toString()), cluster.now());
         cluster.run(500);
@@ -41,6 +43,16 @@ class InterruptedRunsTest {
         cluster.a.succeed();
 
         assertTrue(failure(cluster).contains("idempotent"), failure(cluster));
+    }
+
+    @Test
+    void runIsNotLostForANodeThatHasNotMetItsInstanceYet() {
+        JobCluster cluster = running(JobOptions.DEFAULT);
+        cluster.a.state = NodeState.UNKNOWN;
+        assertEquals(JobState.RUNNING, cluster.job().state());
+
+        cluster.expireLease();
+        assertEquals(JobState.LOST, cluster.job().state());
     }
 
     private static String failureAfterOutage(JobOptions options) {

@@ -92,7 +92,7 @@ class JobAttemptsTest {
         JobOptions options = (reruns ? DEFAULT.withRerunIfLost() : DEFAULT).withStopTimeout(Duration.ofSeconds(5));
         beginOnA(options);
         b.register(NIGHTLY, options);
-        a.rules.withdrawAll(cluster.nanos());
+        a.rules.withdrawAll(JobOptions.DEFAULT_STOP_TIMEOUT, cluster.nanos());
         cluster.run(4_990);
         assertEquals(List.of(), a.interruptions);
         cluster.run(20);
@@ -107,7 +107,7 @@ class JobAttemptsTest {
     void runThatWasClaimedJustBeforeTheStopIsHandedOn() {
         beginOnA(DEFAULT);
         b.register(NIGHTLY, DEFAULT);
-        a.rules.withdrawAll(cluster.nanos());
+        a.rules.withdrawAll(JobOptions.DEFAULT_STOP_TIMEOUT, cluster.nanos());
         a.rules.declined(JOB, cluster.now());
         cluster.run(500);
 
