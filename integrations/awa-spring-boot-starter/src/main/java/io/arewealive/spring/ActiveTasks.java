@@ -1,12 +1,13 @@
 package io.arewealive.spring;
 
-import io.arewealive.failover.Failover;
+import io.arewealive.Awa;
 import io.arewealive.failover.JobInterceptor;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
 import io.arewealive.failover.JobTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.Schedule;
 import io.arewealive.part.Registration;
 import io.micrometer.observation.ObservationRegistry;
@@ -43,7 +44,7 @@ final class ActiveTasks {
     private static final String SHUTDOWN_PHASE = "spring.lifecycle.timeout-per-shutdown-phase";
     private static final Duration MAX_STOP_TIMEOUT = Duration.ofDays(1);
 
-    private final Failover failover;
+    private final Awa awa;
     private final ConfigurableListableBeanFactory beans;
     private final UnaryOperator<String> resolver;
     private final ConfigurableEnvironment environment;
@@ -64,11 +65,11 @@ final class ActiveTasks {
     private final Map<String, String> groups = new ConcurrentHashMap<>();
 
     ActiveTasks(
-            Failover failover,
+            Awa awa,
             ConfigurableListableBeanFactory beans,
             UnaryOperator<String> resolver,
             ConfigurableEnvironment environment) {
-        this.failover = failover;
+        this.awa = awa;
         this.beans = beans;
         this.resolver = resolver;
         this.environment = environment;
@@ -140,9 +141,22 @@ final class ActiveTasks {
         CompletableFuture<?> ended = calls.close();
         List<String> inUse = leaderCalls.names();
         whileLeader.stream().filter(each -> !inUse.contains(each.name())).forEach(Leadership::close);
-        var unused = leaderCalls.close().thenRun(() -> endCandidacies(whileLeader));
+        synchronized (leaderCalls) { // no call begins during the handover
+            var unused = leaderCalls.close().thenRun(this::handOver);
+        }
         logWait(ended);
         return ended.thenRun(() -> endCandidacies(leaderOnly.values()));
+    }
+
+    /** Spring's scheduler has stopped, so another instance must make the calls. The only candidate stays the leader for its finishing tasks. */
+    private void handOver() {
+        endCandidacies(whileLeader);
+        for (LeadershipStatus status : awa.status().leaderships()) {
+            endCandidacies(leaderOnly.values().stream()
+                    .filter(each -> each.name().equals(status.name())
+                            && status.candidates().size() > 1)
+                    .toList());
+        }
     }
 
     private synchronized void endCandidacies(Collection<Leadership> leaderships) {
@@ -164,10 +178,11 @@ final class ActiveTasks {
     private void logWait(CompletableFuture<?> ended) {
         List<String> names = calls.names();
         if (!names.isEmpty()) {
-            LOG.info("the shutdown waits up to " + shutdownPhase().toSeconds() + " s (" + SHUTDOWN_PHASE + ") for "
+            LOG.info("the shutdown waits up to " + shutdownPhase(environment).toSeconds() + " s (" + SHUTDOWN_PHASE
+                    + ") for "
                     + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)))
                     + (names.size() > MAX_NAMED ? " and others" : "") + "; jobs are interrupted after "
-                    + stopTimeout().toSeconds() + " s");
+                    + stopTimeout(environment).toSeconds() + " s");
             var unused = ended.thenRun(() -> LOG.info("all jobs and leader tasks have ended"));
         }
     }
@@ -179,8 +194,8 @@ final class ActiveTasks {
     private Leadership leadership(String name) {
         String group = groups.get(name);
         return group == null
-                ? failover.leadership(name)
-                : failover.leadership(name, LeadershipOptions.DEFAULT.withBalancingGroup(group));
+                ? awa.leadership(name)
+                : awa.leadership(name, LeadershipOptions.DEFAULT.withBalancingGroup(group));
     }
 
     private void runWhileLeader(TaskMethod<WhileLeader> task) {
@@ -194,7 +209,7 @@ final class ActiveTasks {
                             + name + " has " + groups.get(name) + "; use one of them");
         }
         Leadership leadership = leadership(name);
-        Duration stopTimeout = limited(shutdownPhase());
+        Duration stopTimeout = limited(shutdownPhase(environment));
         leadership.setStopTimeout(stopTimeout);
         // The task is a reason for handovers, in which the next leader must not call a method beside this one.
         leadership.addListener((isLeader, token) -> {
@@ -226,12 +241,12 @@ final class ActiveTasks {
         TaskWarnings.checkAsync(task);
         TaskWarnings.checkOtherAnnotations(task);
         TaskWarnings.checkZone(task, attributes, ZoneId.systemDefault());
-        JobOptions options = attributes.options().withStopTimeout(stopTimeout());
+        JobOptions options = attributes.options().withStopTimeout(stopTimeout(environment));
         for (JobInterceptor interceptor : interceptors(task)) {
             options = options.withInterceptor(interceptor);
         }
         JobTask job = run -> task.invoke(task.takes(JobRun.class) ? run : run.due());
-        jobs.put(name, failover.schedule(name, schedule, options, job));
+        jobs.put(name, awa.schedule(name, schedule, options, job));
     }
 
     private List<JobInterceptor> interceptors(TaskMethod<?> task) {
@@ -244,11 +259,11 @@ final class ActiveTasks {
     }
 
     /** The last tenth of the phase lets an interrupted run end while the beans still work. */
-    private Duration stopTimeout() {
-        return limited(shutdownPhase().minus(shutdownPhase().dividedBy(10)));
+    static Duration stopTimeout(ConfigurableEnvironment environment) {
+        return limited(shutdownPhase(environment).multipliedBy(9).dividedBy(10));
     }
 
-    private Duration shutdownPhase() {
+    private static Duration shutdownPhase(ConfigurableEnvironment environment) {
         return Binder.get(environment)
                 .bind(SHUTDOWN_PHASE, Duration.class)
                 .orElse(Duration.ofSeconds(30))

@@ -9,10 +9,13 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 /**
  * Starts a node from the {@code awa.*} properties, unless the application defines its own {@link Awa} bean, and enables
@@ -36,6 +39,7 @@ public final class AwaAutoConfiguration {
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization
     Awa awa(
+            ConfigurableApplicationContext context,
             ConfigurableEnvironment environment,
             ConfigurableListableBeanFactory beans,
             ObjectProvider<DataSource> dataSources,
@@ -44,8 +48,16 @@ public final class AwaAutoConfiguration {
         for (String dataSource : beans.getBeanNamesForType(DataSource.class, false, false)) {
             beans.registerDependentBean(dataSource, NODE_BEAN);
         }
-        return new NodeSetup(environment, dataSources)
+        Awa node = new NodeSetup(environment, dataSources)
                 .start(Launch.current(), customizers.orderedStream().toList(), new ApplicationStart(started));
+        // Only a close ends the jobs that were registered in code: nothing would register them again after a restart.
+        context.addApplicationListener(event -> {
+            if (event instanceof ContextClosedEvent && event.getSource().equals(context)) {
+                Runnable finish = () -> node.failover().finishJobs(ActiveTasks.stopTimeout(environment));
+                shutdown.expect(CompletableFuture.runAsync(finish, new SimpleAsyncTaskExecutor("awa-finish-")));
+            }
+        });
+        return node;
     }
 
     @Bean

@@ -14,8 +14,8 @@ final class ShutdownWait implements SmartLifecycle {
     private volatile CompletableFuture<?> tasksEnded = CompletableFuture.completedFuture(true);
     private volatile boolean running;
 
-    void expect(CompletableFuture<?> end) {
-        tasksEnded = end;
+    synchronized void expect(CompletableFuture<?> end) {
+        tasksEnded = CompletableFuture.allOf(tasksEnded, end);
     }
 
     @Override

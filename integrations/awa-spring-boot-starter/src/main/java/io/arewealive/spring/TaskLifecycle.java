@@ -112,7 +112,7 @@ final class TaskLifecycle
     private void activateIfReady() {
         if (ready && running && active().isEmpty()) {
             latest.ifPresent(ActiveTasks::replace);
-            var tasks = new ActiveTasks(awa.failover(), beans, this::resolve, environment);
+            var tasks = new ActiveTasks(awa, beans, this::resolve, environment);
             latest = Optional.of(tasks);
             tasks.register();
         }

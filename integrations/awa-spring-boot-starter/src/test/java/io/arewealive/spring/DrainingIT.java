@@ -1,13 +1,24 @@
 package io.arewealive.spring;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.Awa;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.Schedule;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.context.WebServerGracefulShutdownLifecycle;
@@ -52,5 +63,86 @@ class DrainingIT {
 
         assertTrue(service.hasFinished);
         assertTrue(output.getAll().contains("for the job export; jobs are interrupted after 27 s"), output::getAll);
+    }
+
+    static class Tenants implements AutoCloseable {
+        final CountDownLatch closed = new CountDownLatch(1);
+
+        @Override
+        public void close() {
+            closed.countDown();
+        }
+    }
+
+    @Test
+    void jobThatIsRegisteredInCodeFinishesBeforeBeansAreClosed() {
+        List<String> steps = new CopyOnWriteArrayList<>();
+        try (var applications = new Applications()) {
+            var context = applications.start(List.of(Tenants.class), "awa.first=true", "awa.lease=1m");
+            Tenants tenants = context.getBean(Tenants.class);
+            context.getBean(Awa.class).schedule("report", Schedule.every(Duration.ofSeconds(1)), due -> {
+                steps.add("begun");
+                long seconds = JobOptions.DEFAULT_STOP_TIMEOUT.toSeconds() + 2;
+                steps.add(tenants.closed.await(seconds, TimeUnit.SECONDS) ? "closed" : "finished");
+            });
+            // None of these ends the job.
+            context.stop();
+            context.start();
+            new SpringApplicationBuilder(Tenants.class).parent(context).run().close();
+            Applications.awaiting().until(() -> !steps.isEmpty());
+        }
+        assertEquals(List.of("begun", "finished"), steps);
+    }
+
+    static class Poller {
+        @LeaderOnly
+        void poll(Runnable work) {
+            work.run();
+        }
+    }
+
+    static class Export {
+        final Phaser steps = new Phaser(2);
+
+        @ClusterScheduled(name = "export", fixedRate = "1s")
+        void export() {
+            steps.arriveAndAwaitAdvance();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void leaderThatFinishesAJobHandsOverIfAnotherInstanceCanLead(boolean hasSuccessor) {
+        try (var applications = new Applications()) {
+            var stopping = applications.start(
+                    List.of(Poller.class, Export.class),
+                    "awa.first=true",
+                    "awa.lease=1m",
+                    "spring.lifecycle.timeout-per-shutdown-phase=10m");
+            Awa node = stopping.getBean(Awa.class);
+            Phaser steps = stopping.getBean(Export.class).steps;
+            try {
+                Applications.awaiting()
+                        .until(() -> steps.getArrivedParties() == 1
+                                && node.failover().isLeader("application"));
+                var next = hasSuccessor
+                        ? applications.start(List.of(Poller.class), Applications.joining(stopping), "awa.lease=1m")
+                        : stopping;
+                Applications.awaiting()
+                        .until(() -> node.status().leaderships().stream()
+                                .anyMatch(each -> each.name().equals("application")
+                                        && each.candidates().size() == (hasSuccessor ? 2 : 1)));
+
+                stopping.getBean(TaskLifecycle.class).stop();
+
+                var isCalled = new AtomicBoolean();
+                Applications.awaiting().untilAsserted(() -> {
+                    next.getBean(Poller.class).poll(() -> isCalled.set(true));
+                    assertTrue(isCalled.get());
+                });
+            } finally {
+                steps.forceTermination();
+            }
+        }
     }
 }
