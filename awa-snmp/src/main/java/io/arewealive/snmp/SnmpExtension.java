@@ -17,6 +17,12 @@ public final class SnmpExtension implements NodeExtension {
         return "snmp";
     }
 
+    /** Returns true: a Raft leader must report the jobs and packages that fail while it stops, because no other node does. */
+    @Override
+    public boolean staysOpenWhileStopping() {
+        return true;
+    }
+
     @Override
     public List<ConfigProblem> check(ExtensionSettings settings) {
         return isEnabled(settings) ? SettingsReader.problems(settings) : List.of();

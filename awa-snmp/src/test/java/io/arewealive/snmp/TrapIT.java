@@ -166,7 +166,12 @@ class TrapIT {
             serviceChanged(Map.of("state", "removed", "previous_code", "000000"));
             serviceChanged(Map.of(
                     "state", "stopped", "code", "ER0023", "previous_code", "000000", "cause", "web-2 is offline"));
-            serviceChanged(Map.of("state", "running", "code", "000000"));
+            awa.emit(
+                    EventStream.CLUSTER,
+                    EventType.SERVICE,
+                    Severity.INFO,
+                    "shop",
+                    Map.of("state", "running", "code", "000000"));
             serviceChanged(Map.of("state", "stopped", "code", "ER0023", "previous_code", "000000", "ip", "10.0.0.47"));
 
             await("awaServiceStatusChanged");
@@ -412,6 +417,41 @@ class TrapIT {
         var failure = assertThrows(ConfigException.class, () -> new SnmpExtension().open(awa));
 
         assertEquals(6, failure.problems().size(), failure.getMessage());
+    }
+
+    @Test
+    void reportsWhatFailsFromTheStartAndTheRemovalOfAFailingCheck() throws Exception {
+        receive();
+        try (var agent = new SnmpExtension().open(awa)) {
+            Map<String, String> failure = Map.of("state", "stopped", "code", "ER0023");
+            serviceChanged(failure);
+            awa.emit(EventStream.CLUSTER, EventType.CHECK, Severity.WARNING, "disk/web-1", failure);
+            awa.emit(
+                    EventStream.CLUSTER,
+                    EventType.CHECK,
+                    Severity.INFO,
+                    "disk/web-1",
+                    Map.of("state", "removed", "previous_code", "ER0023"));
+
+            await("awaCheckRecovered");
+            assertEquals(1, received("awaCheckFailed"), this::log);
+            assertEquals(1, received("awaServiceStatusChanged"), this::log);
+        }
+    }
+
+    @Test
+    void sendsPendingNotificationsWhenItIsClosed() throws Exception {
+        receive();
+        try (var agent = new SnmpExtension().open(awa)) {
+            leaderElected("web-1");
+            await("awaLeaderChanged");
+            for (int host = 1; host <= 20; host++) {
+                serviceChanged(Map.of(
+                        "state", "stopped", "code", "ER0023", "previous_code", "000000", "ip", "127.0.1." + host));
+            }
+        }
+        await("127.0.1.20");
+        assertTrue(new SnmpExtension().staysOpenWhileStopping(), "it must also report what fails during the stop");
     }
 
     private void nodeLost(String node) {

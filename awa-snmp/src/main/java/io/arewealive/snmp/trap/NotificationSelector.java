@@ -70,7 +70,10 @@ final class NotificationSelector {
             case PACKAGE -> ofPackage(event);
             case DEGRADED -> event.details().containsKey("job") ? ofJob(event) : Optional.empty();
             case SERVICE -> ofService(event, "awaServiceStatusChanged");
-            case CHECK -> ofService(event, isHealthy(event) ? "awaCheckRecovered" : "awaCheckFailed");
+            case CHECK ->
+                "removed".equals(event.details().get("state")) // only a failing check has this event
+                        ? Optional.of("awaCheckRecovered")
+                        : ofService(event, isHealthy(event) ? "awaCheckRecovered" : "awaCheckFailed");
             default -> Optional.empty();
         };
     }
@@ -94,10 +97,10 @@ final class NotificationSelector {
         return event.details().containsKey("before") ? Optional.of("awaPackageMoved") : Optional.empty();
     }
 
-    /** Selects changes of state, but no new or removed services and checks, and no failures explained by the loss of their node. */
+    /** Selects changes of state and first failures, unless a known cause explains them. */
     private static Optional<String> ofService(Event event, String notice) {
         return event.details().containsKey("code")
-                        && event.details().containsKey("previous_code")
+                        && (event.details().containsKey("previous_code") || event.severity() != Severity.INFO)
                         && !event.details().containsKey("cause")
                 ? Optional.of(notice)
                 : Optional.empty();

@@ -25,6 +25,7 @@ public final class Notifier implements AwaListener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
     private static final long NANOS_IN_HUNDREDTH = 10_000_000;
+    private static final long DRAIN_NANOS = 1_000_000_000;
 
     private final NotificationSelector selector;
     private final NotificationPayload payload;
@@ -118,6 +119,8 @@ public final class Notifier implements AwaListener, AutoCloseable {
 
     @Override
     public void close() {
+        long endNanos = System.nanoTime() + DRAIN_NANOS;
+        queues.forEach(queue -> queue.drain(endNanos));
         queues.forEach(ReceiverQueue::close);
         try {
             session.close();

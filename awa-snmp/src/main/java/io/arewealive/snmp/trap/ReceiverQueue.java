@@ -46,7 +46,8 @@ final class ReceiverQueue implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
     private long lost; // guarded by this
-    private boolean isFailureLogged; // whether the failure has been logged; used only by the thread
+    private int pending; // including the one that is being sent; guarded by this
+    private volatile boolean isFailureLogged;
 
     ReceiverQueue(Receiver receiver, EngineIdentity identity, Session session, ThreadFactory threads) {
         this.receiver = receiver;
@@ -61,8 +62,10 @@ final class ReceiverQueue implements AutoCloseable {
         if (!receiver.accepts(notification)) {
             return;
         }
+        pending++;
         while (!queue.offer(notification)) {
             if (queue.poll() != null) {
+                pending--;
                 lost("more than " + MAX_PENDING + " are pending");
             }
         }
@@ -72,6 +75,10 @@ final class ReceiverQueue implements AutoCloseable {
         try {
             while (!closed) {
                 deliver(queue.take());
+                synchronized (this) {
+                    pending--;
+                    notifyAll();
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -178,6 +185,20 @@ final class ReceiverQueue implements AutoCloseable {
 
     private static OctetString octets(String text) {
         return new OctetString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Sends what is pending until this time, unless the receiver is known to fail. No other node would send it. */
+    synchronized void drain(long endNanos) {
+        try {
+            while (pending > 0 && !isFailureLogged && endNanos - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (pending > 0) {
+            LOG.warn("snmp: receiver {} misses {} notifications, because the agent stops", receiver.name(), pending);
+        }
     }
 
     @Override
