@@ -19,6 +19,7 @@ final class Instance {
                 .database(database)
                 .set("awa.data", args[1])
                 .set("awa.store", "none")
+                .set("awa.node.lifetime", System.getProperty("lifetime", "ephemeral"))
                 .set("awa.bind", args[2])
                 .set("awa.http.bind", args[2])
                 .set("awa.http.port", "7880")

@@ -86,7 +86,7 @@ def update(application: Application) -> None:
 
 def maintenance(application: Application) -> None:
     for lifetime in ("ephemeral", "permanent"):
-        application.add(f"-Dawa.node.lifetime={lifetime}", "-Dmaintenance=true")
+        application.add(f"-Dlifetime={lifetime}", "-Dmaintenance=true")
         application.expect(hold=10)
         application.remove(-1).kill()
     application.expect(hold=2 * QUIET_SECONDS)

@@ -161,7 +161,9 @@ groups:
         annotations:
           summary: '{{ $labels.viewer }} cannot write its log.'
       - alert: AwaDiskAlmostFull
-        expr: awa_disk_available_bytes / awa_disk_size_bytes < 0.05
+        expr: >-
+          awa_disk_available_bytes / awa_disk_size_bytes < 0.05
+          unless on (cluster, viewer) label_replace(awa_node_maintenance == 1, "viewer", "$1", "node", "(.*)")
         for: 5m
         labels:
           severity: warning

@@ -5,6 +5,7 @@ rule_files:
 scrape_configs:
   - job_name: awa
     scrape_interval: 15s
+    honor_labels: true
     scheme: https
     tls_config:
       ca_file: awa.pem

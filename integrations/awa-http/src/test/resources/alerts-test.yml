@@ -288,3 +288,16 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="AwaTargetDown"}', value: 1}
+  - name: a full disk is an alert, except on a node in maintenance
+    interval: 1m
+    input_series:
+      - {series: 'awa_disk_available_bytes{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_disk_size_bytes{cluster="c",viewer="a"}', values: '100+0x10'}
+      - {series: 'awa_disk_available_bytes{cluster="c",viewer="b"}', values: '1+0x10'}
+      - {series: 'awa_disk_size_bytes{cluster="c",viewer="b"}', values: '100+0x10'}
+      - {series: 'awa_node_maintenance{cluster="c",viewer="b",node="a"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, viewer) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaDiskAlmostFull",viewer="b"}', value: 1}
