@@ -103,3 +103,17 @@ on db-1 'systemctl kill -s KILL shop-app'
 await 'the failure' on db-1 'awa events | grep "shop has failed on db-1.*restarted it repeatedly"'
 expect db-1 'echo "resource_1 = systemd:systemd-user-sessions" >/etc/awa/packages/empty.properties; awa doctor || true' 'stays active without a process'
 on db-1 'awa package delete shop'
+
+step 'a stop includes the run of a timer, the parts of a target, and the socket of a service'
+units=$work/db-1/etc/systemd/system
+slow=$'[Service]\nExecStart=sleep infinity\nExecStop=sleep 2'
+printf '[Timer]\nOnActiveSec=0\nAccuracySec=1ms\n' >"$units/export.timer"
+echo "$slow" >"$units/export.service"
+printf '[Unit]\nWants=my\\x2dpart.service\n' >"$units/suite.target"
+printf '[Unit]\nPartOf=suite.target\n%s\n' "$slow" >"$units/my\\x2dpart.service"
+printf '[Socket]\nListenStream=/run/door\n' >"$units/door.socket"
+printf '[Unit]\nRequires=door.socket\n%s\n' "$slow" >"$units/door.service"
+printf 'resource_%s\n' '1 = systemd:suite.target' '2 = systemd:export.timer' '3 = systemd:door' >"$work/db-1/etc/awa/packages/suite.properties"
+on db-1 'systemctl daemon-reload && awa package init /etc/awa/packages/suite.properties'
+await 'the suite' on db-1 'systemctl is-active export && awa package status | grep -E "^suite +running"'
+expect db-1 'awa package delete suite --timeout 1m && systemctl is-active export "my\x2dpart" door.socket | xargs' '^inactive inactive inactive$'

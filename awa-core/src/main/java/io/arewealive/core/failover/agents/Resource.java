@@ -3,6 +3,7 @@ package io.arewealive.core.failover.agents;
 import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,11 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
      * @throws IOException if the agent is missing, or does not describe itself
      */
     Inspection inspect(NodeExec exec) throws IOException, InterruptedException;
+
+    /** Returns whether its agent cannot be called at this moment. */
+    default boolean isAbsent() {
+        return this instanceof OcfResource ocf && !Files.isExecutable(ocf.program());
+    }
 
     /** Removes the passwords of this resource from output. */
     default String withoutSecrets(String output) {

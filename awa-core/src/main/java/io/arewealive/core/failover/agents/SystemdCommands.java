@@ -20,6 +20,8 @@ final class SystemdCommands {
                 esac;
               done;
             };
+            related() { systemctl show --value -p "$1" -- "$unit" | tr -d '"' | tr -s '\\\\ ' '\\\\\\n' | grep "[.]$2\\$"; };
+            parts() { parts=$(related Triggers,ConsistsOf,BoundBy service); };
             """;
 
     private static final String JOB = """
@@ -59,12 +61,18 @@ final class SystemdCommands {
             exit 1
             """;
 
-    /** At a shutdown, the stop of a mount would wait for that of the server, which waits for this one. */
+    /**
+     * At a shutdown, the stop of a mount would wait for that of the server, which waits for this one. A socket that the unit has pulled in would start
+     * it again. systemd does not stop the service of a timer, and does not wait for those of a target.
+     */
     private static final String STOP = """
             for try in 1 2 3 4; do
               systemctl --no-ask-password kill -s KILL "$hold" 2>/dev/null;
               mode=replace; [ "$(systemctl is-system-running)" != stopping ] || mode=ignore-dependencies;
-              job stop --job-mode=$mode && exit;
+              for socket in $(related TriggeredBy socket); do
+                related Requires,Wants socket | grep -qxF -- "$socket" && systemctl --no-ask-password stop --job-mode=$mode -- "$socket";
+              done;
+              if job stop --job-mode=$mode; then parts && systemctl --no-ask-password stop -- $parts; exit 0; fi;
             done;
             exit 1
             """;
@@ -95,6 +103,7 @@ final class SystemdCommands {
             echo "LoadState=$load ActiveState=$active Result=$result" >&2;
             case $active in active|reloading|refreshing) exit 0 ;; inactive|failed) ;; *) exit 1 ;; esac;
             [ "$load" = loaded ] || exit 5;
+            parts && systemctl is-active -- $parts | grep -qx deactivating && exit 1;
             exit 7
             """;
 

@@ -27,7 +27,7 @@ class SystemdCommandsIT {
             echo "$*" >>calls
             if [ -e "on-$1" ]; then mv "on-$1" once; . ./once; fi
             case $1 in
-              show) cat state ;;
+              show) if [ "$2" = --value ]; then cat "$4"; else cat state; fi ;;
               start) echo ActiveState=active >>state ;;
               stop) echo ActiveState=inactive >>state ;;
             esac
@@ -126,6 +126,28 @@ class SystemdCommandsIT {
                 warnings,
                 SystemdUnit.longLimits(List.of("LoadState=loaded", "TimeoutStopUSec=" + time))
                         .size());
+    }
+
+    @Test
+    void stopIncludesTheSocketThatTheUnitPullsInAndTheServicesThatBelongToIt() throws Exception {
+        Files.writeString(home.resolve("TriggeredBy"), "web.socket own.socket\n");
+        Files.writeString(home.resolve("Requires,Wants"), "web.socket dbus.socket\ndbus.socket\n");
+        Files.writeString(
+                home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n\"a\\\\x2db.service\" srv.mount\n\n");
+
+        assertEquals(0, call(ResourceAction.STOP));
+
+        assertEquals(
+                List.of(
+                        "stop --job-mode=replace -- web.socket",
+                        "stop --job-mode=replace -- web",
+                        "stop -- job.service a\\x2db.service"),
+                Files.readAllLines(home.resolve("calls")).stream()
+                        .filter(line -> line.startsWith("stop"))
+                        .toList());
+        on("is-active", "echo inactive; echo deactivating");
+        assertEquals(1, call(ResourceAction.MONITOR));
+        assertEquals(OcfCodes.NOT_RUNNING, call(ResourceAction.MONITOR));
     }
 
     private void state(String properties) throws IOException {

@@ -243,6 +243,7 @@ record ResourceControl(
         Execution monitor() throws InterruptedException {
             Execution worst = result(0, "");
             for (Resource resource : resources()) {
+                boolean wasAbsent = resource.isAbsent();
                 Execution status = call(
                         resource,
                         ResourceAction.MONITOR,
@@ -250,6 +251,8 @@ record ResourceControl(
                 if (status.exitCode().orElse(-1) == OcfCodes.DEGRADED) {
                     worst = result(
                             ControlScript.DEGRADED, resource.label() + " is degraded" + reason(resource, status));
+                } else if (!status.isDone() && (wasAbsent || resource.isAbsent())) { // its stop would fail, too
+                    worst = result(ControlScript.DEGRADED, resource.label() + " is unknown: its agent is missing");
                 } else if (!status.isDone()) {
                     return failure(resource, status, FAILED);
                 }

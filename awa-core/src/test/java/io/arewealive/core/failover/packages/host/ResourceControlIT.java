@@ -291,6 +291,14 @@ class ResourceControlIT {
         assertTrue(message.contains(cause), message);
     }
 
+    @Test
+    void missingAgentIsNoFailureOfWhatRuns() throws Exception {
+        assertTrue(call("start", run).isDone());
+        Files.delete(home.resolve("agent"));
+
+        assertEquals(ControlScript.DEGRADED, code(call("status", run)));
+    }
+
     private void use(String text) throws IOException {
         Map<String, String> properties = ControlFile.read(Files.writeString(home.resolve("web.properties"), text))
                 .properties();
