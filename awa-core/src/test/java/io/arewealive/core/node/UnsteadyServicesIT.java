@@ -1,19 +1,30 @@
 package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.sun.net.httpserver.HttpServer;
 import io.arewealive.Awa;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Service;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.testkit.Ports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,6 +32,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services and checks that fail only now and then, or that cannot be probed. */
 @EnabledOnOs(OS.LINUX)
@@ -32,14 +44,18 @@ class UnsteadyServicesIT {
         return new TestCluster(directory, Transport.TCP).with("awa.exec.mode", "shell");
     }
 
-    @Test
-    void oneFailedProbeOfAScheduledCheckCausesNoRepair() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void oneFailedProbeOfAScheduledCheckCausesNoRepair(int unknownBefore) {
         Path seen = directory.resolve("seen");
         Path repaired = directory.resolve("repaired");
         try (var cluster = cluster().startAll(Ports.free(), "a")) {
             Awa a = cluster.node("a");
 
-            schedule(a, "! mkdir " + seen, "touch " + repaired);
+            schedule(
+                    a,
+                    "for n in $(seq %d); do mkdir %s$n && exit 3; done; ! mkdir %2$s".formatted(unknownBefore, seen),
+                    "touch " + repaired);
 
             awaiting()
                     .until(() -> a.status().sections().of(Section.CHECKS).stream()
@@ -63,7 +79,7 @@ class UnsteadyServicesIT {
         var probes = new AtomicInteger();
         try (var cluster = cluster().startAll(Ports.free(), "a")) {
             Awa a = cluster.node("a");
-            a.monitoring()
+            var service = a.monitoring()
                     .addService(
                             Service.named("web").withInterval(Duration.ofSeconds(1), Duration.ofMinutes(1), 0),
                             (now, timeout) -> probes.incrementAndGet() % 2 == 0
@@ -71,6 +87,11 @@ class UnsteadyServicesIT {
                                     : Finding.of(StateCode.WRONG_ANSWER, "down"));
 
             awaitProblem(a, "WARNING service-flapping .*");
+
+            service.close();
+            awaiting()
+                    .until(() -> a.status().problems().stream()
+                            .noneMatch(each -> each.code() == ProblemCode.SERVICE_FLAPPING));
         }
     }
 
@@ -114,10 +135,67 @@ class UnsteadyServicesIT {
         }
     }
 
+    @Test
+    void refusedLoginIsAFailureButCausesNoRepair() throws SQLException {
+        String url = "jdbc:hsqldb:mem:login;shutdown=true";
+        try (var owner = DriverManager.getConnection(url, "monitor", "new")) {
+            assertFailsWithoutRepair("type:'jdbc',user:'monitor',password:'old',url:'" + url + "'");
+            assertFalse(owner.isClosed());
+        }
+    }
+
+    @Test
+    void redisThatLoadsItsDataIsAFailureButCausesNoRepair() throws IOException {
+        try (var redis = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+            new Thread(new FutureTask<>(() -> {
+                        while (true) {
+                            try (Socket client = redis.accept()) {
+                                client.getOutputStream()
+                                        .write("-LOADING Redis is loading the dataset in memory\r\n".getBytes(UTF_8));
+                                client.getInputStream().readAllBytes();
+                            }
+                        }
+                    }))
+                    .start();
+            assertFailsWithoutRepair("type:'redis',port:" + redis.getLocalPort());
+        }
+    }
+
+    @Test
+    void failedStopOfAServerThatAnswersWithAnErrorIsAFailure() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0); // has no page
+        server.start();
+        try (var cluster = cluster()
+                .with("awa.services.web.probe", "http")
+                .with(
+                        "awa.services.web.url",
+                        "http://127.0.0.1:" + server.getAddress().getPort() + "/")
+                .with("awa.services.web.stop", "false")
+                .startAll(Ports.free(), "a")) {
+            awaitProblem(cluster.node("a"), "CRITICAL service-down .*404.*");
+            cluster.node("a").command("{level:'services',command:{action:'stop',group:'web',type:'all'}}");
+            awaitProblem(cluster.node("a"), ".* action-failed .*");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private void assertFailsWithoutRepair(String fields) {
+        Path repaired = directory.resolve("repaired");
+        try (var cluster = cluster().startAll(Ports.free(), "a")) {
+            schedule(cluster.node("a"), fields + ",action:'touch " + repaired + "'");
+            awaitProblem(cluster.node("a"), ".* check-failed .*it needs no restart.*");
+        }
+        assertFalse(Files.exists(repaired));
+    }
+
     private static void schedule(Awa node, String command, String action) {
+        schedule(node, "type:'command',command:'" + command + "',action:'" + action + "'");
+    }
+
+    private static void schedule(Awa node, String fields) {
         node.command(
-                "{level:'checks',command:{action:'schedule',interval:'1s',checks:{q:{type:'command',cooldown:'1s',command:'"
-                        + command + "',action:'" + action + "'}}}}");
+                "{level:'checks',command:{action:'schedule',interval:'1s',checks:{q:{cooldown:'1s'," + fields + "}}}}");
     }
 
     private static void awaitProblem(Awa node, String regex) {

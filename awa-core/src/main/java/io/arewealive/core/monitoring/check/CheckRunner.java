@@ -133,7 +133,8 @@ final class CheckRunner {
             return CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, why);
         }
         CheckResult failed = CheckResult.of(node.get(), check.name(), CheckState.FAILED, why);
-        return batch.repairs() && check.action().isPresent() ? repair(check, batch, probe, failed) : failed;
+        boolean mayHelp = check.action().isPresent() && !why.startsWith(TimedProbe.NO_REPAIR);
+        return batch.repairs() && mayHelp ? repair(check, batch, probe, failed) : failed;
     }
 
     /** Applies the policy for actions to a check that runs a program itself. */

@@ -21,8 +21,8 @@ final class RepeatedRepairs {
     }
 
     /** Records a failure. A program may need longer to start than its repair waits. */
-    synchronized void failed(boolean ranAction) {
-        isFailing = true;
+    synchronized void failed(boolean isCertain, boolean ranAction) {
+        isFailing = isCertain;
         hasActionRun |= ranAction;
     }
 

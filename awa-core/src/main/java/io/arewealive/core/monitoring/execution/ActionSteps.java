@@ -25,7 +25,7 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
     void execute(ActionType type, Map<String, String> environment) throws Exception {
         switch (type) {
             case START -> start(environment);
-            case STOP, REMOVE -> end(type, environment);
+            case STOP, REMOVE -> end(type, environment, true);
             case RESTART -> restart(environment);
             case PROMOTE -> {
                 if (!runs()) {
@@ -57,16 +57,16 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
 
     /**
      * Runs the action even if the target does not respond, because it may hang. The failure of the action is ignored if the target
-     * responded neither before nor after it.
+     * responded neither before nor after it. An HTTP error counts only for a final stop, which mutes alerts: it may come from a proxy.
      */
-    private void end(ActionType type, Map<String, String> environment) throws Exception {
+    private void end(ActionType type, Map<String, String> environment, boolean isFinal) throws Exception {
         boolean ran = runs();
         try {
             run(type, environment);
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            if (ran || runs()) {
+            if (ran || runs() || (isFinal && probe().detail().orElse("").matches("it answered \\d+"))) {
                 throw e;
             }
         }
@@ -77,7 +77,7 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
         if (definition.actions().containsKey(ActionType.RESTART.word())) {
             run(ActionType.RESTART, environment);
         } else {
-            end(ActionType.STOP, environment);
+            end(ActionType.STOP, environment, false);
             run(ActionType.START, environment);
         }
         await(true);

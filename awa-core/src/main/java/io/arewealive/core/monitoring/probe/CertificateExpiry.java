@@ -44,7 +44,7 @@ record CertificateExpiry(Duration least, Optional<Path> trust) {
                 .min(Comparator.naturalOrder())
                 .filter(end -> end.isBefore(limit))
                 .map(end -> Finding.of(
-                        StateCode.CERTIFICATE_ENDS,
+                        end(own).isBefore(now) ? StateCode.WRONG_ANSWER : StateCode.CERTIFICATE_ENDS,
                         "the certificate" + (end.equals(end(own)) ? "" : " of its issuer") + " is valid until " + end))
                 .orElse(Finding.RUNNING);
     }

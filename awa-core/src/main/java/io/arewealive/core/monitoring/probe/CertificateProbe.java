@@ -8,6 +8,7 @@ import io.arewealive.part.PartSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -52,20 +54,26 @@ final class CertificateProbe implements Probe {
     public Finding look(Instant now, Duration timeout) throws IOException, GeneralSecurityException {
         int millis = Math.toIntExact(timeout.toMillis());
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new TrustAllManager()}, new SecureRandom());
+        var received = new TrustAllManager();
+        context.init(null, new TrustManager[] {received}, new SecureRandom());
         try (var plain = new Socket()) {
             plain.connect(new InetSocketAddress(host, port), millis);
             plain.setSoTimeout(millis);
             try (var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true)) {
                 socket.startHandshake();
-                return new CertificateExpiry(minValidity, Optional.empty())
-                        .check(now, socket.getSession().getPeerCertificates());
+            } catch (SSLException | SocketException e) {
+                if (received.chain.length == 0) { // otherwise the server may only miss a certificate of the client
+                    throw e;
+                }
             }
         }
+        return new CertificateExpiry(minValidity, Optional.empty()).check(now, received.chain);
     }
 
     /** Accepts every certificate. This is safe, because the probe sends no data after the handshake and uses only the certificates. */
     private static final class TrustAllManager extends X509ExtendedTrustManager {
+        private X509Certificate[] chain = {};
+
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}
 
@@ -79,7 +87,9 @@ final class CertificateProbe implements Probe {
         public void checkServerTrusted(X509Certificate[] chain, String type) {}
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
+        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {
+            this.chain = chain;
+        }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, javax.net.ssl.SSLEngine engine) {}

@@ -77,6 +77,11 @@ final class JdbcProbe implements Probe {
             } catch (SQLException e) {
                 return Finding.of(StateCode.STATEMENT_FAILED, String.valueOf(e.getMessage()));
             }
+        } catch (SQLException e) {
+            if (String.valueOf(e.getSQLState()).matches("28...|57P03")) { // a refused login, or a recovery
+                return Finding.of(silent(), TimedProbe.NO_REPAIR + ProbeScheduler.reason(e));
+            }
+            throw e;
         }
     }
 }

@@ -104,8 +104,7 @@ final class ProcessProbe implements Probe {
     }
 
     private static boolean isProgram(ProcessHandle process, String program, String real) {
-        ProcessHandle.Info info = process.info();
-        return Stream.concat(info.command().stream(), info.commandLine().flatMap(ProcessProbe::first).stream())
+        return Stream.concat(process.info().command().stream(), first(commandLine(process)).stream())
                         .anyMatch(command -> isCalled(command, program, real))
                 || isScript(process, program, real)
                 || hasTitle(process, program);

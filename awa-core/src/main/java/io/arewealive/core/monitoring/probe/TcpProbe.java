@@ -167,6 +167,8 @@ final class TcpProbe implements Probe {
             String text = received.toString(UTF_8);
             if (expected.stream().anyMatch(text::contains)) {
                 return Finding.RUNNING;
+            } else if (text.startsWith("-LOADING ")) {
+                return Finding.of(silent, TimedProbe.NO_REPAIR + "it is loading its data");
             }
         }
         String text = received.toString(UTF_8).lines().findFirst().orElse("");

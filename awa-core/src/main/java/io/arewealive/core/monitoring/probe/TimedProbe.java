@@ -17,6 +17,9 @@ import java.util.concurrent.TimeoutException;
 /** Runs a probe with a time limit that holds whatever the probe does. */
 public final class TimedProbe {
 
+    /** Begins the detail of a failure that a restart would not end, or would even prolong. It is an alert, but causes no repair. */
+    public static final String NO_REPAIR = "it needs no restart: ";
+
     private TimedProbe() {}
 
     /** Runs a probe on a new thread. */

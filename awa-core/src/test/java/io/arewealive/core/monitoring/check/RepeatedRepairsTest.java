@@ -30,9 +30,9 @@ class RepeatedRepairsTest {
     @Test
     void repairThatTakesEffectLateCountsOnceForEachFailure() {
         for (StateCode expected : List.of(StateCode.RUNNING, StateCode.RUNNING, StateCode.DEGRADED)) {
-            repairs.failed(true);
-            repairs.failed(true);
-            repairs.failed(false);
+            repairs.failed(true, true);
+            repairs.failed(true, true);
+            repairs.failed(true, false);
 
             assertEquals(expected, repairs.passed(false).code());
         }

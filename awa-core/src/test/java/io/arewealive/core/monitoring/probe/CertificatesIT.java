@@ -29,16 +29,21 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server whose certificate is signed by a private certificate authority. It also sends an unrelated certificate. */
 @EnabledOnOs(OS.LINUX)
@@ -107,6 +112,32 @@ class CertificatesIT {
                             "the certificate of its issuer is valid until "
                                     + ((X509Certificate) chain[1]).getNotAfter().toInstant()),
                     new CertificateExpiry(least, other).check(Instant.now(), chain));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TLSv1.2, 0, RUNNING", "TLSv1.2, 355, CERTIFICATE_ENDS", "TLSv1.3, 366, WRONG_ANSWER"})
+    void checksAServerThatRequiresClientCertificates(String protocol, int days, StateCode expected) throws Exception {
+        try (var server = (SSLServerSocket) context("server")
+                .getServerSocketFactory()
+                .createServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            server.setEnabledProtocols(new String[] {protocol});
+            server.setNeedClientAuth(true);
+            var handshake = new FutureTask<>(() -> {
+                try (Socket client = server.accept()) {
+                    return client.getInputStream().read();
+                }
+            });
+            new Thread(handshake).start();
+
+            Finding finding = new ServiceSettings(
+                            "web",
+                            Map.of("probe", "certificate", "host", "127.0.0.1", "port", "" + server.getLocalPort()))
+                    .probe(ServiceSettings.probeProviders())
+                    .look(Instant.now().plus(Duration.ofDays(days)), Duration.ofSeconds(30));
+
+            assertEquals(expected, finding.code());
+            assertThrows(ExecutionException.class, handshake::get);
         }
     }
 

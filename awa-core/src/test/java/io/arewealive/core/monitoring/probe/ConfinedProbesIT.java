@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.settings.ServiceSettings;
+import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.testkit.LoopbackOnly;
 import java.net.InetAddress;
@@ -60,6 +61,21 @@ class ConfinedProbesIT {
     void triesEachAddressOfAName() throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.3"))) {
             assertEquals("RUNNING", probe("probe=tcp", "host=web.test", "port=" + server.getLocalPort()));
+        }
+    }
+
+    @Test
+    void findsAProgramAfterAReleaseHasSwitchedItsLink() throws Exception {
+        Path link = Files.createSymbolicLink(directory.resolve("sleep"), Path.of("/bin/sleep"));
+        Process daemon = new ProcessBuilder(link.toString(), "300").start();
+        try {
+            Files.delete(link);
+            Files.createSymbolicLink(link, Files.createFile(directory.resolve("next")));
+            Probe probe = new ServiceSettings("web", Map.of("probe", "process", "process", link.toString()))
+                    .probe(ServiceSettings.probeProviders());
+            assertEquals(Finding.RUNNING, probe.look(Instant.EPOCH, Duration.ofMinutes(1)));
+        } finally {
+            daemon.destroyForcibly();
         }
     }
 
