@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,23 @@ class PackageFilesIT {
 
             feed.awaitState(server, "running on db-1");
             assertEquals(List.of(), feed.calls("stopping.*"));
+        }
+    }
+
+    @Test
+    void warnsThatNewAddressesApplyFromTheNextStart() throws IOException {
+        try (Boxes servers = Boxes.of(home, 1, PackageFilesIT::configure)) {
+            List<Box.Result> results = Stream.of("192.0.2.1", "192.0.2.1", "192.0.2.2", "nonsense")
+                    .map(address -> servers.box(1).awa("package", "address", "vip", address))
+                    .toList();
+
+            assertEquals(
+                    List.of(false, false, true, false),
+                    results.stream()
+                            .map(each -> each.err().contains("next start"))
+                            .toList());
+            Box.Result ofNewPackage = servers.box(1).awa("package", "address", "other", "nonsense");
+            assertEquals(ofNewPackage.code(), results.get(3).code());
         }
     }
 

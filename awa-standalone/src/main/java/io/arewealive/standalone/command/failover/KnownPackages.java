@@ -6,6 +6,7 @@ import io.arewealive.command.Refusal;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.failover.PackageChange;
@@ -19,6 +20,7 @@ import io.arewealive.node.Node;
 import io.arewealive.show.Words;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Shell;
 import io.arewealive.status.Section;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +52,19 @@ final class KnownPackages {
 
     static PackageDefinition definition(Server server, String name) {
         return find(server, PackageRecords.DEFINITIONS, name).orElse(PackageDefinition.DEFAULT);
+    }
+
+    /** Creates or updates a package. Warns if its addresses change, because the status shows the new ones at once. */
+    static Outcome define(
+            Shell shell, Server server, CommandId id, String name, Map<String, String> values, Duration timeout) {
+        var former = find(server, PackageRecords.DEFINITIONS, name).map(PackageDefinition::addresses);
+        Outcome outcome = new ServerPackages(server).define(id, name, values, timeout);
+        if (outcome.isDone()
+                && former.isPresent()
+                && !former.get().equals(PackageVariables.definitionOf(values).addresses())) {
+            shell.say("warning: the new addresses apply only from the next start; stop and run the package");
+        }
+        return outcome;
     }
 
     static Map<String, PackageDefinition> definitions(Server server) {

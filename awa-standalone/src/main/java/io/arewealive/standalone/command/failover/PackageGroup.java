@@ -91,7 +91,7 @@ public final class PackageGroup extends Group {
             String name = Node.requireName(variables.name());
             Map<String, String> values = variables.values();
             variables.warnings().forEach(warning -> shell().say("warning: " + warning));
-            return new ServerPackages(server).define(id, name, values, timeout);
+            return KnownPackages.define(shell(), server, id, name, values, timeout);
         }
     }
 
@@ -178,7 +178,7 @@ public final class PackageGroup extends Group {
             variables.put("before", String.join(",", before));
             variables.put("together", String.join(",", together));
             variables.put("apart", String.join(",", apart));
-            return new ServerPackages(server).define(id, Node.requireName(name), variables, timeout);
+            return KnownPackages.define(shell(), server, id, Node.requireName(name), variables, timeout);
         }
     }
 
