@@ -72,7 +72,7 @@ final class SystemdCommands {
               for socket in $(related TriggeredBy socket); do
                 related Requires,Wants socket | grep -qxF -- "$socket" && systemctl --no-ask-password stop --job-mode=$mode -- "$socket";
               done;
-              if job stop --job-mode=$mode; then parts && systemctl --no-ask-password stop -- $parts; exit 0; fi;
+              job stop --job-mode=$mode && { ! parts || systemctl --no-ask-password stop --job-mode=$mode -- $parts; } && exit;
             done;
             exit 1
             """;

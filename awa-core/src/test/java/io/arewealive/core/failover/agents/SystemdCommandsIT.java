@@ -141,7 +141,7 @@ class SystemdCommandsIT {
                 List.of(
                         "stop --job-mode=replace -- web.socket",
                         "stop --job-mode=replace -- web",
-                        "stop -- job.service a\\x2db.service"),
+                        "stop --job-mode=replace -- job.service a\\x2db.service"),
                 Files.readAllLines(home.resolve("calls")).stream()
                         .filter(line -> line.startsWith("stop"))
                         .toList());
