@@ -145,4 +145,26 @@ class DrainingIT {
             }
         }
     }
+
+    @Test
+    void closingARegistrationInterruptsItsRunAlsoDuringTheShutdown() throws InterruptedException {
+        try (var applications = new Applications()) {
+            Awa node = applications
+                    .start(List.of(), "awa.first=true", "awa.lease=1m")
+                    .getBean(Awa.class);
+            var running = new CountDownLatch(1);
+            var job = node.schedule("loop", Schedule.every(Duration.ofSeconds(1)), due -> {
+                running.countDown();
+                new CountDownLatch(1).await();
+            });
+            assertTrue(running.await(1, TimeUnit.MINUTES));
+            var finishing = new Thread(() -> node.failover().finishJobs(Duration.ofHours(1)));
+            finishing.start();
+            Applications.awaiting().until(() -> finishing.getState() == Thread.State.TIMED_WAITING);
+
+            job.close();
+
+            Applications.awaiting().until(() -> !finishing.isAlive());
+        }
+    }
 }

@@ -98,7 +98,7 @@ public final class JobController {
     }
 
     private synchronized void unregister(String name, JobThreads.Task task, JobOptions options) {
-        if (runs.remove(name, task)) {
+        if (runs.remove(name, task) || isClosing) {
             rulesThread.execute(() -> rules.withdraw(name, threads.nowNanos()));
             if (ScheduleRules.timeAfterRemoval(options).isEmpty()) {
                 runs.interrupt(name);
