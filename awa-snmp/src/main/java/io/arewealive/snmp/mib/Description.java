@@ -149,7 +149,7 @@ final class Description {
                 new NotificationType(
                         8,
                         "awaCheckRecovered",
-                        "A scheduled check that had failed on a node succeeds there again.",
+                        "A scheduled check that had failed on a node succeeds there again, or was removed.",
                         about("awaCheckName", "awaCheckNode", "awaCheckState")),
                 new NotificationType(
                         9,
