@@ -146,7 +146,7 @@ class UnsteadyServicesIT {
 
     @Test
     void redisThatLoadsItsDataIsAFailureButCausesNoRepair() throws IOException {
-        try (var redis = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+        try (var redis = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             new Thread(new FutureTask<>(() -> {
                         while (true) {
                             try (Socket client = redis.accept()) {

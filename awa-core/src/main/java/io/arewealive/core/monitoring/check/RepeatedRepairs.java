@@ -21,8 +21,8 @@ final class RepeatedRepairs {
     }
 
     /** Records a failure. A program may need longer to start than its repair waits. */
-    synchronized void failed(boolean isCertain, boolean ranAction) {
-        isFailing = isCertain;
+    synchronized void failed(boolean neededRepair, boolean ranAction) {
+        isFailing = neededRepair;
         hasActionRun |= ranAction;
     }
 

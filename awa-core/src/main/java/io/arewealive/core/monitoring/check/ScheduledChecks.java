@@ -193,7 +193,7 @@ public final class ScheduledChecks implements DefinitionSource {
         if (result.isHealthy()) {
             return repairs.passed(result.state() == CheckState.REPAIRED);
         }
-        repairs.failed(result.state() == CheckState.FAILED, result.exitCode().isPresent());
+        repairs.failed(result.action().isPresent(), result.exitCode().isPresent());
         String why = result.reason().orElse("it failed")
                 + result.action().map(action -> "; its action: " + action).orElse("");
         return switch (result.state()) {

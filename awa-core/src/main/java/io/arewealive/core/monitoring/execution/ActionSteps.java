@@ -21,6 +21,7 @@ import java.util.TreeMap;
 record ActionSteps(ServiceDefinition definition, ControllerContext context) {
 
     private static final long PAUSE_MILLIS = 200;
+    private static final String ANSWERED = "(?s)it answered \\d+|" + TimedProbe.NO_REPAIR + ".*";
 
     void execute(ActionType type, Map<String, String> environment) throws Exception {
         switch (type) {
@@ -57,7 +58,7 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
 
     /**
      * Runs the action even if the target does not respond, because it may hang. The failure of the action is ignored if the target
-     * responded neither before nor after it. An HTTP error counts only for a final stop, which mutes alerts: it may come from a proxy.
+     * responded neither before nor after it. An error in its answer counts only for a final stop, which mutes alerts: it may come from a proxy.
      */
     private void end(ActionType type, Map<String, String> environment, boolean isFinal) throws Exception {
         boolean ran = runs();
@@ -66,7 +67,7 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            if (ran || runs() || (isFinal && probe().detail().orElse("").matches("it answered \\d+"))) {
+            if (ran || runs() || (isFinal && probe().detail().orElse("").matches(ANSWERED))) {
                 throw e;
             }
         }

@@ -104,7 +104,7 @@ final class ProcessProbe implements Probe {
     }
 
     private static boolean isProgram(ProcessHandle process, String program, String real) {
-        return Stream.concat(process.info().command().stream(), first(commandLine(process)).stream())
+        return Stream.concat(process.info().command().stream(), first(commandLine(process)))
                         .anyMatch(command -> isCalled(command, program, real))
                 || isScript(process, program, real)
                 || hasTitle(process, program);
@@ -173,9 +173,9 @@ final class ProcessProbe implements Probe {
      * Returns the name by which a process describes itself, because only its own user can see its executable. Some append a colon: {@code
      * nginx: worker process}.
      */
-    private static Optional<String> first(String line) {
+    private static Stream<String> first(String line) {
         String word = line.split(" ", 2)[0];
-        return Optional.of(word.endsWith(":") ? word.substring(0, word.length() - 1) : word);
+        return Stream.of(word.endsWith(":") ? word.substring(0, word.length() - 1) : word);
     }
 
     /** Returns the complete command line on systems with /proc. It is empty for a zombie process. */

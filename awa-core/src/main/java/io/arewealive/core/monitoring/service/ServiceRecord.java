@@ -43,6 +43,7 @@ public record ServiceRecord(
     public static boolean responds(StateCode code, Optional<String> detail) {
         return code == StateCode.RUNNING
                 || code == StateCode.CERTIFICATE_ENDS
+                || detail.orElse("").matches("the certificate .*is valid until .*") // it has expired
                 || (code == StateCode.DEGRADED && detail.orElse("").matches("([A-Z_]+ WARNING|WARNING -).*"));
     }
 

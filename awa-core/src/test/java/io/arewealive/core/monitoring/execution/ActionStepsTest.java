@@ -41,7 +41,12 @@ class ActionStepsTest {
 
     /** Programs such as pgrep exit with 1, too, but mean that nothing runs. */
     @ParameterizedTest
-    @CsvSource({"HTTP WARNING: slow, true", "exit code 1, false", "WARNING: no config file, false"})
+    @CsvSource({
+        "HTTP WARNING: slow, true",
+        "exit code 1, false",
+        "it needs no restart: it is loading its data, true",
+        "WARNING: no config file, false"
+    })
     void failedStopCountsIfAPluginStillReportsAWarning(String detail, boolean runs) {
         var definition = new ServiceDefinition(
                 Level.SERVICES,

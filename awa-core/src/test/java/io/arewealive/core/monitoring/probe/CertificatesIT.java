@@ -3,9 +3,11 @@ package io.arewealive.core.monitoring.probe;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.arewealive.core.monitoring.service.ServiceRecord;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
@@ -118,9 +120,8 @@ class CertificatesIT {
     @ParameterizedTest
     @CsvSource({"TLSv1.2, 0, RUNNING", "TLSv1.2, 355, CERTIFICATE_ENDS", "TLSv1.3, 366, WRONG_ANSWER"})
     void checksAServerThatRequiresClientCertificates(String protocol, int days, StateCode expected) throws Exception {
-        try (var server = (SSLServerSocket) context("server")
-                .getServerSocketFactory()
-                .createServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (var server = (SSLServerSocket)
+                context("server").getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setEnabledProtocols(new String[] {protocol});
             server.setNeedClientAuth(true);
             var handshake = new FutureTask<>(() -> {
@@ -137,6 +138,7 @@ class CertificatesIT {
                     .look(Instant.now().plus(Duration.ofDays(days)), Duration.ofSeconds(30));
 
             assertEquals(expected, finding.code());
+            assertTrue(ServiceRecord.responds(finding.code(), finding.detail()));
             assertThrows(ExecutionException.class, handshake::get);
         }
     }
