@@ -163,7 +163,7 @@ class UnsteadyServicesIT {
 
     @Test
     void failedStopOfAServerThatAnswersWithAnErrorIsAFailure() throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0); // has no page
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.start();
         try (var cluster = cluster()
                 .with("awa.services.web.probe", "http")
