@@ -31,6 +31,15 @@ def awa(arguments: str) -> str:
     return sample.kubectl(f"exec deploy/orders -- env AWA_CDS=off /awa/bin/awa {arguments} --timeout 60")
 
 
+def stop_waits_for_a_run() -> None:
+    """The stops of a rollout meet a run only by chance."""
+    start = time.time()
+    wait("a run has begun", lambda: sample.work("begin", start))
+    with sample.undisturbed():
+        sample.apply(f"delete pod {sample.work('begin')[-1].pod}")
+    assert sample.lines("the shutdown waits .* for the job export")
+
+
 def keep_busy(seconds: int) -> None:
     for pod in sample.pods():
         sample.kubectl(f"get --raw {sample.path(pod, 8080)}/busy/{seconds}")
@@ -77,6 +86,7 @@ sample.apply("apply --validate=strict -f deployment.yaml")
 with contextlib.suppress(RuntimeError):
     run_report()
     raise AssertionError("the endpoint is not read-only")
+stop_waits_for_a_run()
 
 with sample.undisturbed():
     sample.kubectl("rollout pause deployment/orders")
@@ -93,6 +103,6 @@ work_moves_after_oom_kill()
 
 with sample.undisturbed():
     sample.apply("set env deployment/orders AWA_LEASE=1s")
-assert sample.lines("the shutdown waits .* for the job export") and len(sample.work("report")) == 1
+assert len(sample.work("report")) == 1
 short_lease_is_lost_with_its_cause()
 sample.finish()
