@@ -109,6 +109,7 @@ class OneLeaderIT {
     }
 
     private void injectFaults(Service service) {
+        service.awaitLeader();
         for (int fault = 1; fault <= FAULTS; fault++) {
             List<Integer> victims = new ArrayList<>(service.numbers());
             Collections.shuffle(victims, random);
