@@ -86,9 +86,7 @@ public record JobSnapshot(
     /** Returns the last run. One in progress has an unknown outcome if it has no lease, or if its node is not available. */
     public Optional<ScheduledRun> observedRun(JobEntry entry) {
         return entry.run().map(run -> {
-            boolean isAvailable = isOnline(run.node())
-                    || stateOf(run.node()) == NodeState.SUSPECT
-                    || (stateOf(run.node()) == NodeState.UNKNOWN && run.isLeased());
+            boolean isAvailable = isOnline(run.node()) || stateOf(run.node()) == NodeState.SUSPECT;
             boolean isLost = !isAvailable || (run.isLeased() && entry.lease().isEmpty());
             return run.state() == RunState.RUNNING && isLost ? run.lost() : run;
         });

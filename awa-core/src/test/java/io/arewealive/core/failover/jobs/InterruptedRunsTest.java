@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.failover.JobOptions;
-import io.arewealive.failover.JobState;
 import io.arewealive.failover.Schedule;
-import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -43,16 +41,6 @@ class InterruptedRunsTest {
         cluster.a.succeed();
 
         assertTrue(failure(cluster).contains("idempotent"), failure(cluster));
-    }
-
-    @Test
-    void runIsNotLostForANodeThatHasNotMetItsInstanceYet() {
-        JobCluster cluster = running(JobOptions.DEFAULT);
-        cluster.a.state = NodeState.UNKNOWN;
-        assertEquals(JobState.RUNNING, cluster.job().state());
-
-        cluster.expireLease();
-        assertEquals(JobState.LOST, cluster.job().state());
     }
 
     private static String failureAfterOutage(JobOptions options) {
