@@ -122,7 +122,9 @@ class BackupIT {
                             .replaceAll(".* ", ""),
                     "db-2 keeps the id from the backup");
             assertNotEquals("", reserved);
-            assertEquals(0, second.awa("node", "show", "waiting").code());
+            await("db-2 has the restored table")
+                    .atMost(Box.LONGEST)
+                    .untilAsserted(() -> done(second.awa("node", "show", "waiting")));
         }
     }
 
