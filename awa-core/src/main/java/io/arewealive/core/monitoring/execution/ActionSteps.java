@@ -67,7 +67,7 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            if (ran || runs() || (isFinal && probe().detail().orElse("").matches(ANSWERED))) {
+            if (ran || stillAnswers(isFinal)) {
                 throw e;
             }
         }
@@ -105,6 +105,11 @@ record ActionSteps(ServiceDefinition definition, ControllerContext context) {
             Thread.sleep(PAUSE_MILLIS);
             last = probe();
         }
+    }
+
+    private boolean stillAnswers(boolean countsErrors) throws InterruptedException {
+        Finding finding = probe();
+        return responds(finding) || (countsErrors && finding.detail().orElse("").matches(ANSWERED));
     }
 
     private boolean runs() throws InterruptedException {

@@ -104,15 +104,16 @@ final class ProcessProbe implements Probe {
     }
 
     private static boolean isProgram(ProcessHandle process, String program, String real) {
-        return Stream.concat(process.info().command().stream(), first(commandLine(process)))
+        String line = commandLine(process);
+        return Stream.concat(process.info().command().stream(), Stream.of(first(line)))
                         .anyMatch(command -> isCalled(command, program, real))
                 || isScript(process, program, real)
-                || hasTitle(process, program);
+                || hasTitle(process, line, program);
     }
 
     /** The executable of another user's process is hidden, and a title such as "nginx: master process" lacks the directory. */
-    private static boolean hasTitle(ProcessHandle process, String program) {
-        return commandLine(process).startsWith(program.substring(program.lastIndexOf('/') + 1) + ": ")
+    private static boolean hasTitle(ProcessHandle process, String line, String program) {
+        return line.startsWith(program.substring(program.lastIndexOf('/') + 1) + ": ")
                 && !Files.exists(PROC.resolve(process.pid() + "/exe"));
     }
 
@@ -173,9 +174,9 @@ final class ProcessProbe implements Probe {
      * Returns the name by which a process describes itself, because only its own user can see its executable. Some append a colon: {@code
      * nginx: worker process}.
      */
-    private static Stream<String> first(String line) {
+    private static String first(String line) {
         String word = line.split(" ", 2)[0];
-        return Stream.of(word.endsWith(":") ? word.substring(0, word.length() - 1) : word);
+        return word.endsWith(":") ? word.substring(0, word.length() - 1) : word;
     }
 
     /** Returns the complete command line on systems with /proc. It is empty for a zombie process. */
