@@ -594,25 +594,21 @@ final class NodeAssembly {
     private Channel openChannel(
             DataDirectory data, ChannelOptions.Listen listen, StartMode startMode, ChannelTiming timing) {
         OptionalInt port = config.identity().port();
-        ChannelOptions options = ChannelOptions.of(
-                        config.identity().cluster(),
-                        data.identity().node(),
-                        name,
-                        data.identity().incarnation())
-                .listenOn(listen.host(), listen.port(), listen.portIsFixed())
-                .withPeers(
-                        config.start().join().stream().map(HostPort::toString).toList())
-                .timed(timing);
-        if (!config.identity().host().equals(config.network().bind())) {
-            options = options.advertise(new ChannelOptions.Advertised(
-                    config.identity().host(), port.orElse(0), startMode.previousAddress()));
-        }
-        options = keys.map(options::keyed).orElse(options);
-        Optional<Object> host = HostChannels.of(plan);
-        JGroupsChannel channel = JGroupsChannel.create(
-                channelOptions.apply(host.isPresent() ? options.overHostChannel(host.get()) : options),
-                random,
-                threads);
+        var options = new ChannelOptions(
+                config.identity().cluster(),
+                data.identity().node(),
+                name,
+                data.identity().incarnation(),
+                listen,
+                Optional.of(config.identity().host())
+                        .filter(host -> !host.equals(config.network().bind()))
+                        .map(host -> new ChannelOptions.Advertised(host, port.orElse(0), startMode.previousAddress())),
+                config.start().join().stream().map(HostPort::toString).toList(),
+                timing,
+                ChannelOptions.Transport.TCP,
+                HostChannels.of(plan),
+                keys);
+        JGroupsChannel channel = JGroupsChannel.create(channelOptions.apply(options), random, threads);
         onChannel.accept(data.identity().node(), channel);
         plan.resource(TestHooks.class).ifPresent(hooks -> hooks.attach(threads, channel));
         if (isOn("awa.jmx.jgroups") && isOn("awa.jmx.enabled")) {

@@ -82,9 +82,8 @@ class DiscoveryIT {
             List<Integer> ports = Ports.free(2);
             List<String> peers = List.of("127.0.0.1:" + ports.get(0), "127.0.0.1:" + ports.get(1));
             for (int port : ports) {
-                all.add(all.options()
+                all.add(TestChannels.advertising("127.0.0.2", port, all.options())
                         .listenOn("0.0.0.0", port, true)
-                        .advertise("127.0.0.2", port)
                         .withPeers(peers));
             }
 

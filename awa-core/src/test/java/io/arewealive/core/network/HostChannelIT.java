@@ -45,7 +45,7 @@ class HostChannelIT {
     @Test
     void identifiesNodesAndExchangesFrames() throws Exception {
         for (int i = 0; i < 3; i++) {
-            all.add(all.options().overHostChannel(connected()));
+            all.add(TestChannels.overHostChannel(connected(), all.options()));
             all.open(i);
         }
 
@@ -61,7 +61,7 @@ class HostChannelIT {
     @Test
     void closeLeavesTheChannelOfTheApplicationOpen() throws Exception {
         JChannel applicationChannel = connected();
-        all.add(all.options().overHostChannel(applicationChannel));
+        all.add(TestChannels.overHostChannel(applicationChannel, all.options()));
         all.open(0);
 
         all.channel(0).close();
@@ -72,7 +72,7 @@ class HostChannelIT {
     @Test
     void refusesObjectThatIsNoChannel() {
         ChannelOptions options =
-                ChannelOptions.of(clusterName, NodeId.random(), "n", 1).overHostChannel("a text");
+                TestChannels.overHostChannel("a text", ChannelOptions.of(clusterName, NodeId.random(), "n", 1));
 
         IllegalArgumentException refused = assertThrows(
                 IllegalArgumentException.class,

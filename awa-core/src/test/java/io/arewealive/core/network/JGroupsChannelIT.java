@@ -143,8 +143,8 @@ class JGroupsChannelIT {
     @CsvSource({"192.0.2.1, 127.0.0.1", "a..b, 127.0.0.1", "127.0.0.1, a..b"})
     void missingAddressIsReportedAsTemporary(String bindAddress, String advertisedAddress) {
         try (TestChannels all = new TestChannels(ChannelTiming.DEFAULT)) {
-            ChannelOptions options =
-                    all.options().listenOn(bindAddress, Ports.free(), true).advertise(advertisedAddress, 0);
+            ChannelOptions options = TestChannels.advertising(
+                    advertisedAddress, 0, all.options().listenOn(bindAddress, Ports.free(), true));
 
             StartException refused =
                     assertThrows(StartException.class, () -> all.add(options).open(new Heard()));

@@ -8,6 +8,7 @@ import io.arewealive.testkit.Ports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -54,8 +55,9 @@ public final class TestChannels implements AutoCloseable {
 
     /** The options for another node of this cluster. */
     public ChannelOptions options() {
-        return ChannelOptions.of(clusterName, NodeId.random(), "n" + channels.size(), incarnations.incrementAndGet())
-                .timed(timing);
+        var usual =
+                ChannelOptions.of(clusterName, NodeId.random(), "n" + channels.size(), incarnations.incrementAndGet());
+        return copy(usual, usual.advertised(), timing, usual.hostChannel());
     }
 
     /** Adds a channel, not open yet. */
@@ -134,5 +136,38 @@ public final class TestChannels implements AutoCloseable {
     @Override
     public void close() {
         channels.parallelStream().forEach(JGroupsChannel::close);
+    }
+
+    /** Returns a copy with another advertised address. */
+    public static ChannelOptions advertising(String host, int port, ChannelOptions options) {
+        return copy(
+                options,
+                Optional.of(new ChannelOptions.Advertised(host, port, Optional.empty())),
+                options.timing(),
+                options.hostChannel());
+    }
+
+    /** Returns a copy that uses the application's own channel. */
+    public static ChannelOptions overHostChannel(Object channel, ChannelOptions options) {
+        return copy(options, options.advertised(), options.timing(), Optional.of(channel));
+    }
+
+    private static ChannelOptions copy(
+            ChannelOptions options,
+            Optional<ChannelOptions.Advertised> advertised,
+            ChannelTiming timing,
+            Optional<Object> hostChannel) {
+        return new ChannelOptions(
+                options.clusterName(),
+                options.self(),
+                options.nodeName(),
+                options.incarnation(),
+                options.listen(),
+                advertised,
+                options.peers(),
+                timing,
+                options.transport(),
+                hostChannel,
+                options.keys());
     }
 }

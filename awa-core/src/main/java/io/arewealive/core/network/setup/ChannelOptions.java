@@ -142,27 +142,6 @@ public record ChannelOptions(
                 keys);
     }
 
-    /** Returns a copy with another advertised address. */
-    public ChannelOptions advertise(String host, int port) {
-        return advertise(new Advertised(host, port, Optional.empty()));
-    }
-
-    /** Returns a copy with another advertised address. */
-    public ChannelOptions advertise(Advertised place) {
-        return new ChannelOptions(
-                clusterName,
-                self,
-                nodeName,
-                incarnation,
-                listen,
-                Optional.of(place),
-                peers,
-                timing,
-                transport,
-                hostChannel,
-                keys);
-    }
-
     /** Returns a copy with other initial peers. */
     public ChannelOptions withPeers(List<String> newPeers) {
         return new ChannelOptions(
@@ -179,38 +158,6 @@ public record ChannelOptions(
                 keys);
     }
 
-    /** Returns a copy with other timeouts and intervals. */
-    public ChannelOptions timed(ChannelTiming newTiming) {
-        return new ChannelOptions(
-                clusterName,
-                self,
-                nodeName,
-                incarnation,
-                listen,
-                advertised,
-                peers,
-                newTiming,
-                transport,
-                hostChannel,
-                keys);
-    }
-
-    /** Returns a copy that uses TLS with these keys; only nodes with keys of the same cluster can then connect. */
-    public ChannelOptions keyed(ClusterKeys newKeys) {
-        return new ChannelOptions(
-                clusterName,
-                self,
-                nodeName,
-                incarnation,
-                listen,
-                advertised,
-                peers,
-                timing,
-                transport,
-                hostChannel,
-                Optional.of(newKeys));
-    }
-
     /** Returns a copy with another transport. */
     public ChannelOptions over(Transport newTransport) {
         return new ChannelOptions(
@@ -224,22 +171,6 @@ public record ChannelOptions(
                 timing,
                 newTransport,
                 hostChannel,
-                keys);
-    }
-
-    /** Returns a copy that uses the application's own {@code JChannel}. */
-    public ChannelOptions overHostChannel(Object channel) {
-        return new ChannelOptions(
-                clusterName,
-                self,
-                nodeName,
-                incarnation,
-                listen,
-                advertised,
-                peers,
-                timing,
-                transport,
-                Optional.of(channel),
                 keys);
     }
 
