@@ -15,11 +15,14 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /** Checks how long the certificate of a TLS server remains valid. Does not verify who signed it. */
 final class CertificateProbe implements Probe {
@@ -62,7 +65,7 @@ final class CertificateProbe implements Probe {
             try (var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true)) {
                 socket.startHandshake();
             } catch (SSLException | SocketException e) {
-                if (received.chain.length == 0) { // otherwise the server may only miss a certificate of the client
+                if (!received.wasClientCertificateRequested()) {
                     throw e;
                 }
             }
@@ -73,6 +76,13 @@ final class CertificateProbe implements Probe {
     /** Accepts every certificate. This is safe, because the probe sends no data after the handshake and uses only the certificates. */
     private static final class TrustAllManager extends X509ExtendedTrustManager {
         private X509Certificate[] chain = {};
+        private @Nullable SSLSession session;
+
+        /** A server states its signature algorithms only in that request. */
+        boolean wasClientCertificateRequested() {
+            return session instanceof ExtendedSSLSession begun
+                    && begun.getPeerSupportedSignatureAlgorithms().length > 0;
+        }
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}
@@ -89,6 +99,7 @@ final class CertificateProbe implements Probe {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {
             this.chain = chain;
+            session = ((SSLSocket) socket).getHandshakeSession();
         }
 
         @Override

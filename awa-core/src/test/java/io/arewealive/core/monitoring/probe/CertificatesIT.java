@@ -120,27 +120,55 @@ class CertificatesIT {
     @ParameterizedTest
     @CsvSource({"TLSv1.2, 0, RUNNING", "TLSv1.2, 355, CERTIFICATE_ENDS", "TLSv1.3, 366, WRONG_ANSWER"})
     void checksAServerThatRequiresClientCertificates(String protocol, int days, StateCode expected) throws Exception {
-        try (var server = (SSLServerSocket)
-                context("server").getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            server.setEnabledProtocols(new String[] {protocol});
+        try (var server = listen(context("server"), protocol)) {
             server.setNeedClientAuth(true);
-            var handshake = new FutureTask<>(() -> {
-                try (Socket client = server.accept()) {
-                    return client.getInputStream().read();
-                }
-            });
-            new Thread(handshake).start();
+            FutureTask<Integer> handshake = accept(server);
 
-            Finding finding = new ServiceSettings(
-                            "web",
-                            Map.of("probe", "certificate", "host", "127.0.0.1", "port", "" + server.getLocalPort()))
-                    .probe(ServiceSettings.probeProviders())
-                    .look(Instant.now().plus(Duration.ofDays(days)), Duration.ofSeconds(30));
+            Finding finding = checkCertificate(server, days);
 
             assertEquals(expected, finding.code());
             assertTrue(ServiceRecord.responds(finding.code(), finding.detail()));
             assertThrows(ExecutionException.class, handshake::get);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TLSv1.2", "TLSv1.3"})
+    void serverWhoseKeyDoesNotMatchItsCertificateFails(String protocol) throws Exception {
+        SSLContext context = SSLContext.getInstance("TLS");
+        var mismatched = new FixedKeyManager(
+                (PrivateKey) keys.getKey("spare", PASSWORD), List.of((X509Certificate) keys.getCertificate("server")));
+        context.init(new KeyManager[] {mismatched}, null, null);
+        try (var server = listen(context, protocol)) {
+            FutureTask<Integer> handshake = accept(server);
+
+            assertThrows(SSLException.class, () -> checkCertificate(server, 0));
+            assertThrows(ExecutionException.class, handshake::get);
+        }
+    }
+
+    private static SSLServerSocket listen(SSLContext context, String protocol) throws Exception {
+        var server = (SSLServerSocket)
+                context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        server.setEnabledProtocols(new String[] {protocol});
+        return server;
+    }
+
+    private static FutureTask<Integer> accept(SSLServerSocket server) {
+        var handshake = new FutureTask<>(() -> {
+            try (Socket client = server.accept()) {
+                return client.getInputStream().read();
+            }
+        });
+        new Thread(handshake).start();
+        return handshake;
+    }
+
+    private static Finding checkCertificate(SSLServerSocket server, int daysLater) throws Exception {
+        return new ServiceSettings(
+                        "web", Map.of("probe", "certificate", "host", "127.0.0.1", "port", "" + server.getLocalPort()))
+                .probe(ServiceSettings.probeProviders())
+                .look(Instant.now().plus(Duration.ofDays(daysLater)), Duration.ofSeconds(30));
     }
 
     private static Certificate crossSigned(String alias, String signer, int days) throws Exception {
