@@ -9,6 +9,7 @@ import io.arewealive.show.Words;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -64,8 +65,16 @@ public final class JobEvents {
                 Map.of("job", job, "state", Words.of(state), "over", "true"));
     }
 
-    /** Returns the event for the request of an operator. */
-    public static ClusterEventDraft ofOperation(String job, JobOperation operation, String author) {
+    /** Returns the events for the request of an operator. No run will end the alert of a deleted job, so the deletion does. */
+    public static List<ClusterEventDraft> ofOperation(JobEntry entry, JobOperation operation, String author) {
+        ClusterEventDraft event = requested(entry.name(), operation, author);
+        return operation == JobOperation.FORGET
+                        && entry.run().flatMap(ScheduledRun::alerted).isPresent()
+                ? List.of(recovered(entry.name(), JobState.UNREGISTERED), event)
+                : List.of(event);
+    }
+
+    private static ClusterEventDraft requested(String job, JobOperation operation, String author) {
         String action = switch (operation) {
             case RUN_NOW -> "requested a run of";
             case PAUSE -> "paused";

@@ -95,6 +95,19 @@ class JobOperationsTest {
         cluster.operate(JobOperation.FORGET);
 
         assertEquals(List.of(), cluster.store.withPrefix("awa/"));
+        assertEquals(List.of("failed", "over"), cluster.alerts());
+    }
+
+    @Test
+    void forgottenJobWithoutAnAlertReportsNoRecovery() {
+        cluster.runAt(2);
+        a.succeed();
+        a.restart();
+        cluster.runAt(3);
+
+        cluster.operate(JobOperation.FORGET);
+
+        assertEquals(List.of(), cluster.alerts());
     }
 
     @Test
