@@ -143,6 +143,27 @@ class PackageFilesIT {
         }
     }
 
+    @Test
+    void renameWarnsOfThePackagesThatAreRestrictedToTheFormerName() throws IOException {
+        try (Boxes servers = Boxes.of(home, 1, PackageFilesIT::configure)) {
+            Box server = servers.box(1);
+            assertEquals(
+                    0,
+                    server.awa("package", "address", "vip", "192.0.2.1", "--nodes", "db-1")
+                            .code());
+            assertEquals(
+                    0, server.awa("package", "address", "free", "192.0.2.2").code());
+            await().atMost(Box.LONGEST)
+                    .until(() -> server.awa("package", "status").out().contains("free"));
+
+            Box.Result renamed = server.awa("node", "update", "db-1", "--name", "web-1");
+
+            assertEquals(0, renamed.code(), renamed::toString);
+            assertTrue(renamed.err().contains("package vip does not run on web-1"), renamed::toString);
+            assertFalse(renamed.err().contains("free"), renamed::toString);
+        }
+    }
+
     private static void configure(Box server) {
         MarkerPackage.configure(server, server.directory(), "");
     }

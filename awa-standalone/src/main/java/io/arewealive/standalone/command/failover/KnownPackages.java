@@ -30,7 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /** Reads the definitions and states of packages through a server, and waits until they stop or move. */
-final class KnownPackages {
+public final class KnownPackages {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     /** Additional time for the writes and status checks between a stop and a start. */
@@ -65,6 +65,16 @@ final class KnownPackages {
             shell.say("warning: the new addresses apply only from the next start; stop and run the package");
         }
         return outcome;
+    }
+
+    /** Warns of the packages that are restricted to some nodes, and do not allow this one under its new name. */
+    public static void warnOfRename(Shell shell, Server server, String former, String name) {
+        definitions(server).forEach((each, definition) -> {
+            if (definition.nodes().contains(former) && !definition.nodes().contains(name)) {
+                shell.say("warning: package " + each + " does not run on " + name
+                        + " until you define it again with that name in place of " + former);
+            }
+        });
     }
 
     static Map<String, PackageDefinition> definitions(Server server) {

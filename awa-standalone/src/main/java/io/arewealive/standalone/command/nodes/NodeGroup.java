@@ -13,6 +13,7 @@ import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.ServerCommand;
 import io.arewealive.standalone.client.WriteCommand;
+import io.arewealive.standalone.command.failover.KnownPackages;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.standalone.text.RecordJson;
 import io.arewealive.text.TextTable;
@@ -150,6 +151,9 @@ public final class NodeGroup extends Group {
 
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
+            if (name != null) {
+                KnownPackages.warnOfRename(shell(), server, find(server, node).name(), name);
+            }
             return unpin
                     ? server.nodes().unpin(id, find(server, node).id(), timeout)
                     : server.nodes().update(id, find(server, node).id(), change(), timeout);
