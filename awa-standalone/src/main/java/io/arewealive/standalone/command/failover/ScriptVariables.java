@@ -97,6 +97,7 @@ public final class ScriptVariables {
                         Exit.FAILED, script + ", " + found.errors().get(0));
             }
             found.warnings().forEach(each -> warnings.add(script + ", " + each));
+            warnings.addAll(ControlDirectory.sharedUnits(script.resolveSibling("."), name()));
             settings.keySet().removeIf(Resources::isKey);
             found.limits()
                     .forEach((action, limit) -> settings.merge(

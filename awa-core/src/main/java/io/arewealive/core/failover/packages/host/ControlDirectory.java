@@ -2,6 +2,7 @@ package io.arewealive.core.failover.packages.host;
 
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.core.failover.agents.FenceFile;
+import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.show.FailureText;
@@ -40,6 +41,7 @@ public record ControlDirectory(
         config.setting(SETTING).map(Path::of).ifPresent(directory -> {
             for (String name : names(directory, warnings)) {
                 String origin = "package " + name;
+                sharedUnits(directory, name).forEach(each -> warnings.add(new ConfigProblem(SETTING, origin, each)));
                 try {
                     Optional<ControlScript> script = ControlScript.find(directory, name, "");
                     script.flatMap(ControlScript::refusal)
@@ -65,6 +67,29 @@ public record ControlDirectory(
                 .orElse(List.of())
                 .forEach(why -> errors.add(new ConfigProblem(FenceFile.SETTING, "fence agents", why)));
         return new ControlDirectory(errors, warnings, files);
+    }
+
+    /** Returns a warning for each systemd unit of a package that another file in its directory names, too. */
+    public static List<String> sharedUnits(Path directory, String name) {
+        List<String> own = units(directory, name).toList();
+        return names(directory, new ArrayList<>()).stream()
+                .filter(other -> !own.isEmpty() && !other.equals(name))
+                .flatMap(other -> units(directory, other)
+                        .filter(own::contains)
+                        .map(unit -> unit + " is also in the package " + other
+                                + ", so each stops it for the other; remove it from one"))
+                .toList();
+    }
+
+    private static Stream<String> units(Path directory, String name) {
+        try {
+            return ControlScript.find(directory, name, "").stream()
+                    .flatMap(script -> script.resources().stream())
+                    .map(Resource::agent)
+                    .filter(agent -> agent.startsWith("systemd:"));
+        } catch (IOException | RuntimeException e) {
+            return Stream.empty(); // such a file is not used
+        }
     }
 
     /** Other files, such as notes and included scripts, belong to no package. */
