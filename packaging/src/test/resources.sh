@@ -110,10 +110,18 @@ slow=$'[Service]\nExecStart=sleep infinity\nExecStop=sleep 2'
 printf '[Timer]\nOnActiveSec=0\nAccuracySec=1ms\n' >"$units/export.timer"
 echo "$slow" >"$units/export.service"
 printf '[Unit]\nWants=my\\x2dpart.service\n' >"$units/suite.target"
-printf '[Unit]\nPartOf=suite.target\n%s\n' "$slow" >"$units/my\\x2dpart.service"
+printf '[Unit]\nPartOf=suite.target\nRefuseManualStop=yes\n%s\nTimeoutStopSec=5min\n' "$slow" >"$units/my\\x2dpart.service"
 printf '[Socket]\nListenStream=/run/door\n' >"$units/door.socket"
 printf '[Unit]\nRequires=door.socket\n%s\n' "$slow" >"$units/door.service"
 printf 'resource_%s\n' '1 = systemd:suite.target' '2 = systemd:export.timer' '3 = systemd:door' >"$work/db-1/etc/awa/packages/suite.properties"
-on db-1 'systemctl daemon-reload && awa package init /etc/awa/packages/suite.properties'
+on db-1 'systemctl daemon-reload'
+expect db-1 'awa package init /etc/awa/packages/suite.properties 2>&1' 'suite.target.*stop to 5min'
 await 'the suite' on db-1 'systemctl is-active export && awa package status | grep -E "^suite +running"'
 expect db-1 'awa package delete suite --timeout 1m && systemctl is-active export "my\x2dpart" door.socket | xargs' '^inactive inactive inactive$'
+expect db-1 'awa events | grep -c "suite.*not stopped" || true' '^0$'
+
+step 'a unit in two packages is a warning'
+on db-1 'echo "resource_1 = systemd:door.service" >/etc/awa/packages/gate.properties'
+expect db-1 'awa doctor || true' 'systemd:door is also in the package suite'
+expect db-1 'awa package init /etc/awa/packages/gate.properties 2>&1' 'systemd:door is also in the package suite'
+on db-1 'awa package delete gate --timeout 1m'

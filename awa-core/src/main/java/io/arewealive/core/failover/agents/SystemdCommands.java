@@ -8,11 +8,14 @@ final class SystemdCommands {
     /** While systemd is executed again, as in its upgrade, calls fail or lose their reply. That says nothing about the unit. */
     private static final String QUERY = """
             restarts=0;
-            query() {
-              until state=$(systemctl show -p Id,LoadState,ActiveState,Result,Job,InvocationID,NRestarts -- "$unit") && [ -n "$state" ]; do
+            show() {
+              until state=$(systemctl show "$@" -- "$unit") && [ -n "$state" ]; do
                 [ $? != 127 ] && [ "$(systemctl is-system-running)" != offline ] || exit 5;
                 sleep 0.2;
               done;
+            };
+            query() {
+              show -p Id,LoadState,ActiveState,Result,Job,InvocationID,NRestarts;
               for each in $state; do
                 case $each in
                   LoadState=*) load=${each#*=} ;; ActiveState=*) active=${each#*=} ;; Result=*) result=${each#*=} ;;
@@ -20,7 +23,7 @@ final class SystemdCommands {
                 esac;
               done;
             };
-            related() { systemctl show --value -p "$1" -- "$unit" | tr -d '"' | tr -s '\\\\ ' '\\\\\\n' | grep "[.]$2\\$"; };
+            related() { show --value -p "LoadState,$1"; printf %s "$state" | tr -d '"' | tr -s '\\\\ ' '\\\\\\n' | grep "[.]$2\\$"; };
             parts() { parts=$(related Triggers,ConsistsOf,BoundBy service); };
             """;
 
@@ -63,7 +66,7 @@ final class SystemdCommands {
 
     /**
      * At a shutdown, the stop of a mount would wait for that of the server, which waits for this one. A socket that the unit has pulled in would start
-     * it again. systemd does not stop the service of a timer, and does not wait for those of a target.
+     * it again. systemd does not stop the service of a timer, and does not wait for those of a target. A service that refuses its stop is awaited.
      */
     private static final String STOP = """
             for try in 1 2 3 4; do
@@ -72,7 +75,11 @@ final class SystemdCommands {
               for socket in $(related TriggeredBy socket); do
                 related Requires,Wants socket | grep -qxF -- "$socket" && systemctl --no-ask-password stop --job-mode=$mode -- "$socket";
               done;
-              job stop --job-mode=$mode && { ! parts || systemctl --no-ask-password stop --job-mode=$mode -- $parts; } && exit;
+              job stop --job-mode=$mode || continue;
+              ! parts || systemctl --no-ask-password stop --job-mode=$mode -- $parts || for unit in $parts; do
+                until job stop --job-mode=$mode || [ "$active" = inactive ] || [ "$active" = failed ]; do sleep 1; done;
+              done;
+              exit 0;
             done;
             exit 1
             """;
@@ -105,6 +112,12 @@ final class SystemdCommands {
             [ "$load" = loaded ] || exit 5;
             parts && systemctl is-active -- $parts | grep -qx deactivating && exit 1;
             exit 7
+            """;
+
+    /** Prints the properties of the unit {@code $1}, and the stop limits of the services that stop with it. */
+    static final String INSPECT = "unit=$1; " + QUERY + """
+            systemctl show -p LoadState,UnitFileState,RemainAfterExit,TimeoutStartUSec,TimeoutStopUSec -- "$unit" || exit;
+            ! parts || systemctl show -p TimeoutStopUSec -- $parts || true
             """;
 
     private SystemdCommands() {}

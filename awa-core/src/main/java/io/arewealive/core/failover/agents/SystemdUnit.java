@@ -37,15 +37,7 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     public Inspection inspect(NodeExec exec) throws IOException, InterruptedException {
         Execution shown = exec.runUnrecorded(
                 label,
-                ProgramCall.of(
-                                List.of(
-                                        "systemctl",
-                                        "show",
-                                        "-p",
-                                        "LoadState,UnitFileState,RemainAfterExit,TimeoutStartUSec,TimeoutStopUSec",
-                                        "--",
-                                        unit),
-                                QUERY_LIMIT)
+                ProgramCall.of(List.of("/bin/sh", "-c", SystemdCommands.INSPECT, "awa-unit", unit), QUERY_LIMIT)
                         .forPackage());
         if (!shown.isDone()) {
             throw new IOException("it needs a host with systemd, but systemctl " + ExitDescriptions.describe(shown));

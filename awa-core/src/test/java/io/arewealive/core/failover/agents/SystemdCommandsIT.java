@@ -27,7 +27,7 @@ class SystemdCommandsIT {
             echo "$*" >>calls
             if [ -e "on-$1" ]; then mv "on-$1" once; . ./once; fi
             case $1 in
-              show) if [ "$2" = --value ]; then cat "$4"; else cat state; fi ;;
+              show) if [ "$2" = --value ]; then echo loaded; cat "${4#LoadState,}" || true; else cat state; fi ;;
               start) echo ActiveState=active >>state ;;
               stop) echo ActiveState=inactive >>state ;;
             esac
@@ -148,6 +148,31 @@ class SystemdCommandsIT {
         on("is-active", "echo inactive; echo deactivating");
         assertEquals(1, call(ResourceAction.MONITOR));
         assertEquals(OcfCodes.NOT_RUNNING, call(ResourceAction.MONITOR));
+    }
+
+    @Test
+    void queryForTheServicesOfAUnitIsRepeated() throws Exception {
+        Files.writeString(home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n");
+        on("stop", "echo 'exit 1' >on-show");
+
+        assertEquals(0, call(ResourceAction.STOP));
+
+        assertTrue(Files.readAllLines(home.resolve("calls")).contains("stop --job-mode=replace -- job.service"));
+    }
+
+    @Test
+    void stopWaitsForAServiceThatRefusesIt() throws Exception {
+        Files.writeString(home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n");
+        on("stop", "cp once on-stop; [ $4 != job.service ] || exit 4");
+        on("show", "if [ $5 = job.service ]; then echo ActiveState=deactivating; exit; fi; cp once on-show");
+
+        assertEquals(0, call(ResourceAction.STOP));
+
+        assertEquals(
+                2,
+                Files.readAllLines(home.resolve("calls")).stream()
+                        .filter(line -> line.matches("show .* job.service"))
+                        .count());
     }
 
     private void state(String properties) throws IOException {
