@@ -504,6 +504,50 @@ class NodeLocksTest {
         assertEquals(160, millis());
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 20, 980})
+    void nodeKeepsALockItselfForLessThanTheShortestLease(long millis) {
+        attempt(HOUR).orElseThrow().closeNotBefore(Duration.ofMillis(millis));
+        assertEquals(millis == 0, locks.isDone());
+
+        pass(2_000 * MILLI, () -> store.leases(1).isEmpty());
+
+        assertEquals(millis, millis());
+        assertTrue(locks.isDone());
+    }
+
+    @Test
+    void clusterKeepsALockForTheShortestLease() {
+        attempt(HOUR).orElseThrow().closeNotBefore(KvWrite.MIN_LEASE);
+
+        assertTrue(locks.isDone());
+        assertEquals(KvWrite.MIN_LEASE, store.leases(1).get(0).timeToLive());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lastWriteWakesOnlyAClosingNode(boolean isClosing) {
+        ClusterLock lock = attempt(HOUR).orElseThrow();
+        if (isClosing) {
+            locks.beginClose();
+        }
+
+        lock.close();
+
+        assertEquals(isClosing ? nanos : Long.MAX_VALUE, tickNanos);
+    }
+
+    @Test
+    void callerDoesNotWaitForTheReleaseOfAnotherLock() {
+        assertTrue(attempt(HOUR).isPresent());
+        ClusterLock other = locks.request("export", HOUR).attempt().acquired().orElseThrow();
+        fates.add(Fate.LOST);
+        other.close();
+
+        assertEquals(Optional.empty(), attempt(HOUR));
+        assertEquals(0, millis());
+    }
+
     private LockAttempt await() throws InterruptedException {
         return locks.request("report", TIME).await(TIME, () -> {});
     }
