@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.arewealive.core.base.thread.Threads;
@@ -15,6 +16,7 @@ import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.testkit.Ports;
+import io.arewealive.testkit.Postgres;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -22,6 +24,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -218,6 +222,25 @@ class ProbesIT {
         assertTrue(refusal(Map.of("probe", "tcp")).contains("awa.services.web.port"));
         assertTrue(refusal(Map.of("probe", "jdbc", "url", "jdbc:none:x")).contains("no driver"));
         assertTrue(refusal(Map.of("probe", "http", "url", "ftp://x/")).contains("http://"));
+    }
+
+    @Test
+    void databaseInRecoveryNeedsNoRestart() throws Exception {
+        Optional<Postgres> installed = Postgres.start();
+        assumeTrue(installed.isPresent(), "PostgreSQL is not installed");
+        try (Postgres database = installed.orElseThrow()) {
+            Map<String, String> settings = Map.of("probe", "jdbc", "url", database.url() + "?user=awa");
+            database.client("psql", "--command=ALTER SYSTEM SET hot_standby = off");
+            database.stop();
+            assertThrows(SQLException.class, () -> probe(settings));
+            Files.createFile(Path.of(database.file("data/standby.signal")));
+            database.startServer();
+
+            Finding finding = probe(settings);
+
+            assertEquals(StateCode.DATABASE_SILENT, finding.code());
+            assertTrue(finding.detail().orElseThrow().startsWith(TimedProbe.NO_REPAIR), finding::toString);
+        }
     }
 
     private static String refusal(Map<String, String> settings) {
