@@ -151,12 +151,13 @@ public final class NodeGroup extends Group {
 
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
+            var found = find(server, node);
             if (name != null) {
-                KnownPackages.warnOfRename(shell(), server, find(server, node).name(), name);
+                KnownPackages.warnOfRename(shell(), server, found.name(), name);
             }
             return unpin
-                    ? server.nodes().unpin(id, find(server, node).id(), timeout)
-                    : server.nodes().update(id, find(server, node).id(), change(), timeout);
+                    ? server.nodes().unpin(id, found.id(), timeout)
+                    : server.nodes().update(id, found.id(), change(), timeout);
         }
 
         private NodeEdit change() {
