@@ -2,6 +2,7 @@ package io.arewealive.history;
 
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
+import io.arewealive.internal.EventTimes;
 import io.arewealive.status.NodeStatus;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,12 +119,12 @@ public record History(
 
     /** Returns the time without a leader, or with lost events, that an event reports. */
     private static Optional<Span> unwatched(Event event, List<Event> events) {
-        if (event.type() == EventType.QUORUM && event.details().containsKey("from")) {
-            return Optional.of(new Span(
-                    Instant.parse(event.details().getOrDefault("from", "")),
-                    Instant.parse(event.details().getOrDefault("to", ""))));
+        if (event.type() == EventType.QUORUM) { // "from" of a restore describes the backup
+            return EventTimes.detail(event, "from")
+                    .flatMap(from -> EventTimes.detail(event, "to").map(to -> new Span(from, to)));
         }
-        if (event.type() != EventType.RESYNC) {
+        // An event of an unknown type is none of those from which the history is derived.
+        if (event.type() != EventType.RESYNC || event.details().containsKey("type")) {
             return Optional.empty();
         }
         return events.stream()

@@ -2,12 +2,12 @@ package io.arewealive.history;
 
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
+import io.arewealive.internal.EventTimes;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Derives the outages of one node from the events. */
 final class NodeTimeline {
@@ -67,7 +67,7 @@ final class NodeTimeline {
     private void stateChanged(Event event) {
         String to = event.details().getOrDefault("to", "");
         String from = event.details().getOrDefault("from", "");
-        Instant away = time(event, "away").orElse(event.time());
+        Instant away = EventTimes.detail(event, "away").orElse(event.time());
         if (state.isEmpty()) {
             begins(from, away);
         }
@@ -140,9 +140,5 @@ final class NodeTimeline {
 
     private static boolean isDown(String word) {
         return word.equals(NodeState.OFFLINE.word()) || word.equals(NodeState.LEFT.word());
-    }
-
-    private static Optional<Instant> time(Event event, String key) {
-        return Optional.ofNullable(event.details().get(key)).map(Instant::parse);
     }
 }

@@ -165,6 +165,20 @@ class HistoryTest {
         assertEquals(75.0, history.availability().orElseThrow(), 0.001);
     }
 
+    @Test
+    void detailThatIsNoTimeCostsOnlyItself() {
+        changed(0, db1, "unknown", "online", 0);
+        add(10, EventType.QUORUM, Map.of("from", "a backup of cluster orders"));
+        add(20, EventType.QUORUM, Map.of("from", time(15).toString()));
+        add(30, EventType.RESYNC, Map.of("from", "4", "to", "4", "type", "awa.future"));
+        changed(50, db1, "online", "offline", 45, "away", "yesterday");
+
+        NodeHistory history = of(100, db1);
+
+        assertEquals(List.of(new Outage(span(50, 100), false, "")), history.outages());
+        assertEquals(Duration.ZERO, history.unknown());
+    }
+
     private NodeHistory of(long until, NodeStatus node) {
         return History.of(START, time(until), events, List.of(node), Optional.empty())
                 .nodes()

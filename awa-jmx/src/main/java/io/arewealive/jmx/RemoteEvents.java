@@ -2,12 +2,16 @@ package io.arewealive.jmx;
 
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
+import io.arewealive.event.EventType;
 import io.arewealive.event.Events;
 import io.arewealive.jmx.open.Row;
 import io.arewealive.show.Words;
+import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import javax.management.openmbean.CompositeData;
 
 /** Reads events through the Events MBean of a server. */
@@ -36,8 +40,26 @@ record RemoteEvents(Link link) implements Events {
     private static List<Event> events(Object answer) {
         return Arrays.stream((CompositeData[]) answer)
                 .map(Row::of)
-                .map(row -> row.read(Event.COLUMNS))
+                .map(RemoteEvents::read)
                 .toList();
+    }
+
+    /** A newer server may send a type or severity that this version does not know. Such an event keeps its number and its message. */
+    static Event read(Row row) {
+        try {
+            return row.read(Event.COLUMNS);
+        } catch (IllegalArgumentException e) {
+            String number = Long.toString(row.number("number"));
+            return new Event(
+                    EventStream.valueOf(row.text("stream").toUpperCase(Locale.ROOT)),
+                    row.number("number"),
+                    row.time("time"),
+                    EventType.RESYNC,
+                    Severity.INFO,
+                    row.text("subject"),
+                    "an event that this version cannot read (" + row.text("type") + "): " + row.text("message"),
+                    Map.of("from", number, "to", number, "type", row.text("type")));
+        }
     }
 
     private long attribute(String field, String attribute) {

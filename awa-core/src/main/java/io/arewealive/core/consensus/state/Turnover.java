@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.state;
 
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
+import io.arewealive.internal.EventTimes;
 import io.arewealive.node.NodeId;
 import java.time.Instant;
 import java.util.Map;
@@ -58,9 +59,7 @@ public record Turnover(long event, Kind kind, NodeId node, String name, Instant 
                         kind,
                         NodeId.parse(details.getOrDefault("node", "")),
                         event.subject(),
-                        Optional.ofNullable(details.get(AWAY))
-                                .map(Instant::parse)
-                                .orElse(event.time()),
+                        EventTimes.detail(event, AWAY).orElse(event.time()),
                         details.getOrDefault(REASON, "")));
     }
 }
