@@ -62,6 +62,11 @@ public final class Restoration {
         return state.keys();
     }
 
+    /** Returns the names of the nodes whose maintenance continues at a time, each with its end. */
+    public Map<String, Instant> maintenanceEnds(Instant time) {
+        return state.maintenanceEnds(time);
+    }
+
     /**
      * Restores the backup into an empty directory, and reads it again as a starting server does. No node is started, because it would contact the
      * nodes of the running cluster. May be called once, instead of {@link #into}.

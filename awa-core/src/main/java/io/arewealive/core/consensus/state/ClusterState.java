@@ -389,7 +389,13 @@ public final class ClusterState {
 
         /** Adapts the state to a new cluster: no known node has joined it yet, and no lease has a holder. */
         void beginCluster(long floor) {
-            table.view().nodes().forEach(node -> failureDecisions.forget(node.id()));
+            for (Node node : table.view().nodes()) {
+                if (node.lifetime() == Lifetime.EPHEMERAL) {
+                    failureDecisions.forget(node.id());
+                } else {
+                    failureDecisions.forgetCondition(node.id()); // its maintenance continues
+                }
+            }
             table.reserveAll(cause(), replicatedSettings.changesKept());
             progress.clear();
             protocols.clear();

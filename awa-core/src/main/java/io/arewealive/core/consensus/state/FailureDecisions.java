@@ -42,8 +42,12 @@ public final class FailureDecisions {
 
     /** Removes what is stored about a node that was deleted from the node table. */
     void forget(NodeId node) {
-        alarms.forget(node);
+        forgetCondition(node);
         maintenances.forget(node);
+    }
+
+    void forgetCondition(NodeId node) {
+        alarms.forget(node);
     }
 
     Optional<CommandResult> apply(CommandContext context, Command.FailureDecision decision) {

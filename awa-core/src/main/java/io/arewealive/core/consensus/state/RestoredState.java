@@ -6,8 +6,12 @@ import io.arewealive.core.consensus.nodetable.TableView;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
+import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /** The state of a cluster from which a new cluster is created. */
@@ -35,6 +39,18 @@ public final class RestoredState {
     /** Returns the number of keys in the key-value store. */
     public int keys() {
         return state.kv().totals().keys();
+    }
+
+    /** Returns the names of the permanent nodes that are in maintenance at a time, each with its end. */
+    public Map<String, Instant> maintenanceEnds(Instant time) {
+        Map<String, Instant> ends = new TreeMap<>();
+        table().nodes().stream()
+                .filter(node -> node.lifetime() == Lifetime.PERMANENT)
+                .forEach(node -> state.failureDecisions()
+                        .maintenances()
+                        .of(node.id(), time.toEpochMilli())
+                        .ifPresent(window -> ends.put(node.name(), window.until())));
+        return ends;
     }
 
     /** The initial state of the new cluster. */

@@ -99,6 +99,10 @@ public final class RestoreCommand implements Callable<Integer> {
                         + (directory.equals(Installation.DATA)
                                 ? "the command that this prints here: awa join-token create"
                                 : "--join")));
+        restoration
+                .maintenanceEnds(Instant.now())
+                .forEach((node, end) -> said.add(
+                        node + " stays in maintenance until " + end + ", as in the backup; see awa maintenance off"));
         if (Ownership.belongsToRoot(directory)) {
             said.add("the data directory belongs to root: if the server runs as another user, change the owner"
                     + " first, with chown -R USER "
