@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Timeout(900)
 @ParameterizedClass
-@ValueSource(strings = {RollingUpgradeIT.PROTOCOL_2, "bd9d5501"})
+@ValueSource(strings = {RollingUpgradeIT.PROTOCOL_2, "bd9d5501", "403d4884"})
 class RollingUpgradeIT {
 
     static final String PROTOCOL_2 = "527a4fb7";
