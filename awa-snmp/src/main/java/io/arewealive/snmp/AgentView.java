@@ -1,7 +1,6 @@
 package io.arewealive.snmp;
 
 import io.arewealive.Awa;
-import io.arewealive.event.EventStream;
 import io.arewealive.snmp.agent.Agent;
 import io.arewealive.snmp.agent.EngineFile;
 import io.arewealive.snmp.agent.EngineIdentity;
@@ -10,24 +9,15 @@ import io.arewealive.snmp.trap.Notifier;
 import io.arewealive.spi.ExtensionContext;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Exposes one instance through an SNMP agent, and sends notifications about it. */
 final class AgentView implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(AgentView.class);
-    private static final long RETRY_MILLIS = 1_000;
-    private static final int MAX_ATTEMPTS = 60;
 
     private final Awa awa;
     private final String cluster;
     private final String node;
     private final SharedAgent shared;
-    private final NewestEvents events;
-    private final Thread loadingThread;
     private Optional<Notifier> notifier = Optional.empty(); // set by start
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -36,8 +26,6 @@ final class AgentView implements AutoCloseable {
         this.shared = shared;
         this.cluster = awa.status().cluster();
         this.node = awa.status().viewer();
-        this.events = new NewestEvents(awa.events());
-        this.loadingThread = context.thread("awa-snmp-events-" + node, this::load);
     }
 
     static AgentView open(ExtensionContext context, SnmpSettings settings) {
@@ -50,7 +38,7 @@ final class AgentView implements AutoCloseable {
 
     private void start(ExtensionContext context, SnmpSettings settings, InstantSource clock) {
         var mib = AwaMib.at(settings.root());
-        var views = new LatestView(awa, events, clock);
+        var views = new LatestView(awa, new NewestEvents(awa.events()), clock);
         EngineIdentity identity =
                 EngineFile.next(context.directory(), awa.id().toString().replace("-", ""), clock.instant());
         shared.join(
@@ -63,7 +51,6 @@ final class AgentView implements AutoCloseable {
                 cluster,
                 mib,
                 views);
-        awa.addListener(events, Set.of(EventStream.CLUSTER));
         if (!settings.receivers().isEmpty()) {
             var opened = Notifier.open(
                     awa,
@@ -78,41 +65,16 @@ final class AgentView implements AutoCloseable {
             notifier = Optional.of(opened);
             awa.addListener(opened);
         }
-        loadingThread.start();
-    }
-
-    /** Loads earlier events. The database opens later than the agent, so this is retried. */
-    private void load() {
-        try {
-            for (int tries = 0; tries < MAX_ATTEMPTS && !closed.get(); tries++) {
-                events.load();
-                if (events.isComplete()) {
-                    return;
-                }
-                Thread.sleep(RETRY_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            LOG.debug("node={} earlier events cannot be read: {}", node, e.toString());
-        }
     }
 
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
-            awa.removeListener(events);
             notifier.ifPresent(each -> {
                 awa.removeListener(each);
                 each.close();
             });
             shared.leave(cluster);
-            loadingThread.interrupt();
-            try {
-                loadingThread.join(RETRY_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.arewealive.core.node;
 
+import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.runtime.StoreWriter;
 import io.arewealive.core.runtime.publish.EventBus;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Implements the event history of the public API. Reads the latest events from memory and older ones from the database. */
 final class CoreEvents implements Events {
@@ -43,9 +45,10 @@ final class CoreEvents implements Events {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw new IllegalArgumentException("limit " + limit + " must lie between 1 and " + MAX_LIMIT);
         }
-        List<Event> recent = bus.recent(stream, number);
+        List<Event> recent = stream == EventStream.CLUSTER ? recentOfCluster(number) : bus.recent(stream, number);
         boolean complete = !recent.isEmpty() && recent.get(0).number() == number + 1;
-        List<Event> found = complete ? recent : withOlder(stream, number, limit, recent);
+        boolean isUpToDate = recent.isEmpty() && number >= last(stream) && stream == EventStream.CLUSTER;
+        List<Event> found = complete || isUpToDate ? recent : withOlder(stream, number, limit, recent);
         List<Event> result = new ArrayList<>(found.subList(0, Math.min(limit, found.size())));
         boolean missing = stream == EventStream.CLUSTER
                 && !result.isEmpty()
@@ -55,6 +58,26 @@ final class CoreEvents implements Events {
             result.add(0, gap(stream, number, result.get(0)));
         }
         return result;
+    }
+
+    /**
+     * The replicated state also has the events from before this start, which are not published again. The bus has those that are newer than the
+     * snapshot, unless they belong to an earlier epoch.
+     */
+    private List<Event> recentOfCluster(long number) {
+        NodeSnapshot snapshot = snapshots.latest();
+        List<Event> replicated = snapshot.clusterEvents();
+        long last = snapshot.lastClusterEvent();
+        List<Event> published = bus.recent(EventStream.CLUSTER, last - 1);
+        boolean isOfOtherEpoch = !published.isEmpty()
+                && !replicated.isEmpty()
+                && published.get(0).number() == last
+                && !published.get(0).equals(replicated.get(replicated.size() - 1));
+        return Stream.concat(
+                        replicated.stream(),
+                        published.stream().filter(event -> !isOfOtherEpoch && event.number() > last))
+                .filter(event -> event.number() > number)
+                .toList();
     }
 
     private List<Event> withOlder(EventStream stream, long number, int limit, List<Event> recent) {

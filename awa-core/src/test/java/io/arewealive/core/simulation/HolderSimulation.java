@@ -116,7 +116,7 @@ final class HolderSimulation extends World {
                     Map.of(),
                     !isCutOff,
                     Optional.empty(),
-                    0,
+                    List.of(),
                     0,
                     new NodeSnapshot.Keys(copy, 0, new Freshness()),
                     null,

@@ -30,11 +30,12 @@ class EarlierReleaseIT {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14"})
     void opensDataDirectoryOfEarlierRelease(String release) throws Exception {
         try (Box box = new Box(home, "db-1")) {
             unpack(release, "data.zip", box.data());
-            Files.writeString(box.directory().resolve("awa.properties"), "awa.cluster=orders\n");
+            Readers.prepare(box);
+            Readers.add(box, "awa.cluster=orders");
             box.start().awaitServing();
 
             assertEquals(
@@ -48,16 +49,18 @@ class EarlierReleaseIT {
             assertHas(box.awa("events"), "db-1 is the master");
             assertHas(box.awa("config", "show"), "awa.profile=fast");
             assertHas(box.awa("check", "list"), "disk");
+            Readers.assertAllWork(box);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14"})
     void restoresBackupOfEarlierRelease(String release) throws Exception {
         try (Box box = new Box(home, "db-1")) {
             Path backup = box.directory().resolve("orders.backup");
             Files.write(backup, stored(release, "orders.backup"));
-            Files.writeString(box.directory().resolve("awa.properties"), "awa.cluster=orders\n");
+            Readers.prepare(box);
+            Readers.add(box, "awa.cluster=orders");
 
             Box.Result restored = box.awa("restore", backup.toString());
             assertEquals(0, restored.code(), restored::toString);
@@ -66,11 +69,12 @@ class EarlierReleaseIT {
             assertHas(box.awa("kv", "get", "jobs/3"), "größer als 3");
             assertHas(box.awa("node", "list"), "db-2");
             assertHas(box.awa("config", "show"), "awa.profile=fast");
+            Readers.assertAllWork(box);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14"})
     void acceptsSettingsOfEarlierRelease(String release) throws Exception {
         Path file = Files.write(home.resolve("all.properties"), stored(release, "settings.properties"));
 
@@ -81,13 +85,13 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14"})
     void runsProgramCompiledWithEarlierRelease(String release) throws Exception {
         assertHas(run(release, "Program", Integer.toString(Ports.free())), "all as before");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-8", "protocol-12"})
+    @ValueSource(strings = {"protocol-8", "protocol-12", "protocol-14"})
     void runsPackageAndServesClientOfEarlierRelease(String release) throws Exception {
         String port = Integer.toString(Ports.free());
         try (Box box = new Box(home, "db-1")) {
@@ -113,7 +117,9 @@ class EarlierReleaseIT {
         "protocol-8, web-1, web-1",
         "protocol-8, web-2, none",
         "protocol-12, web-1, web-1",
-        "protocol-12, web-2, web-1"
+        "protocol-12, web-2, web-1",
+        "protocol-14, web-1, web-1",
+        "protocol-14, web-2, web-1"
     })
     void continuesWithDiscoveryTableOfEarlierRelease(String release, String instance, String value) throws Exception {
         unpack(release, "instance.zip", home);

@@ -20,6 +20,7 @@ public final class EventLog {
     private final EventStream stream;
     private final Deque<Event> events = new ArrayDeque<>();
     private long lastNumber;
+    private List<Event> copy = List.of();
 
     public EventLog(EventStream stream, long last) {
         this.stream = stream;
@@ -45,6 +46,14 @@ public final class EventLog {
 
     public long lastNumber() {
         return lastNumber;
+    }
+
+    /** Returns all stored events in ascending order, as an immutable list that is shared until the next event. */
+    public List<Event> all() {
+        if (copy.isEmpty() || copy.get(copy.size() - 1).number() != lastNumber) {
+            copy = List.copyOf(events);
+        }
+        return copy;
     }
 
     /** Returns the stored events with a greater number, in ascending order. */

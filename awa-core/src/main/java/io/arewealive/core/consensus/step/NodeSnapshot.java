@@ -2,9 +2,11 @@ package io.arewealive.core.consensus.step;
 
 import io.arewealive.core.consensus.keyvalue.KvView;
 import io.arewealive.core.consensus.nodetable.TableView;
+import io.arewealive.event.Event;
 import io.arewealive.log.LogStatus;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,7 +18,7 @@ import java.util.Optional;
  * @param settings the cluster-wide settings that are not the default
  * @param joined whether this node is in the node table and up to date
  * @param refusal why the cluster does not admit this node; empty if it has not refused it
- * @param lastClusterEvent the number of the latest cluster event
+ * @param clusterEvents the latest cluster events, in ascending order
  * @param lastLocalEvent the number of the latest local event
  * @param keys the key-value store
  * @param log the replicated log
@@ -29,7 +31,7 @@ public record NodeSnapshot(
         Map<String, String> settings,
         boolean joined,
         Optional<String> refusal,
-        long lastClusterEvent,
+        List<Event> clusterEvents,
         long lastLocalEvent,
         Keys keys,
         LogSummary log,
@@ -54,9 +56,17 @@ public record NodeSnapshot(
      */
     public record Keys(KvView view, long maxBytes, Freshness freshness) {}
 
-    /** Copies the maps. */
+    /** Copies the collections. */
     public NodeSnapshot {
         settings = Map.copyOf(settings);
+        clusterEvents = List.copyOf(clusterEvents);
         packageHosts = Map.copyOf(packageHosts);
+    }
+
+    /** Returns the number of the latest cluster event; 0 if there is none. */
+    public long lastClusterEvent() {
+        return clusterEvents.isEmpty()
+                ? 0
+                : clusterEvents.get(clusterEvents.size() - 1).number();
     }
 }

@@ -67,6 +67,9 @@ public final class EventBus implements AutoCloseable {
 
     private synchronized void keep(Event event) {
         Deque<Event> events = recent.getOrDefault(event.stream(), new ArrayDeque<>());
+        while (!events.isEmpty() && events.getLast().number() >= event.number()) {
+            events.removeLast(); // a new epoch has discarded it
+        }
         events.addLast(event);
         if (events.size() > MAX_RECENT) {
             events.removeFirst();

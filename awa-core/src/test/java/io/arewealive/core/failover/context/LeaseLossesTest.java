@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,7 +34,17 @@ class LeaseLossesTest {
     LeaseLossesTest(@TempDir Path root) {
         this.root = root;
         Supplier<NodeSnapshot> node = () -> new NodeSnapshot(
-                cluster.snapshot().status(), null, Map.of(), true, Optional.empty(), 0, 0, null, null, Map.of(), 0);
+                cluster.snapshot().status(),
+                null,
+                Map.of(),
+                true,
+                Optional.empty(),
+                List.of(),
+                0,
+                null,
+                null,
+                Map.of(),
+                0);
         CommandId id = CommandId.madeAt(0);
         ControllerContext.Store store = (earlier, command, timeout, then) ->
                 then.accept(isAnswered ? new Outcome.Done(id, 0, 0, false, 1) : new Outcome.Unknown(id, "no answer"));

@@ -603,7 +603,7 @@ class NodeLocksTest {
                 Map.of(),
                 true,
                 Optional.empty(),
-                0,
+                List.of(),
                 0,
                 new NodeSnapshot.Keys(store, 0, freshness),
                 null,

@@ -52,7 +52,7 @@ public final class SnapshotPublisher implements MachinePart {
                 context.state().replicatedSettings().values(),
                 joined,
                 context.member().refusal(),
-                context.state().events().lastNumber(),
+                context.state().events().all(),
                 context.localEvents().last(),
                 new NodeSnapshot.Keys(
                         context.state().kv(),

@@ -1,0 +1,117 @@
+package io.arewealive.standalone.e2e;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.event.EventStream;
+import io.arewealive.jmx.Server;
+import io.arewealive.testkit.Ports;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/** Uses everything that reads the state of a server: commands, pages, MBeans and SNMP tables. */
+final class Readers {
+    private static final String HTTP_PORT = "awa.http.port=";
+    private static final String EVENT_MESSAGES = ".1.4.1.6";
+    private static final List<String> PAGES = List.of("/", "/status.json", "/metrics", "/health");
+    private static final List<String> COMMANDS = List.of(
+            "action list",
+            "changes",
+            "check list",
+            "config show",
+            "events",
+            "events --local",
+            "history",
+            "kv list",
+            "kv status",
+            "leadership list",
+            "lock list",
+            "log status",
+            "member list",
+            "node list",
+            "package status",
+            "schedule list");
+
+    private Readers() {}
+
+    /** Enables all interfaces of a server before its start. */
+    static void prepare(Box box) {
+        Agent.prepare(box);
+        add(box, HTTP_PORT + Ports.free());
+    }
+
+    /** Adds a line to the settings of a prepared server. */
+    static void add(Box box, String setting) {
+        try {
+            Files.writeString(settings(box), setting + "\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static void assertAllWork(Box box) throws Exception {
+        await(box.name() + " is up to date")
+                .atMost(Box.LONGEST)
+                .until(() -> box.status().getBoolean("synced") && box.status().getBoolean("quorum"));
+        for (String command : COMMANDS) {
+            for (String line : List.of(command, command + " --json")) {
+                Box.Result result = box.awa(line.split(" "));
+                // The exit code of "check list" is the state of the checks.
+                assertTrue(
+                        result.code() == 0
+                                || (command.equals("check list") && result.err().isEmpty()),
+                        () -> line + ": " + result);
+            }
+        }
+        assertPagesWork(box);
+        Beans.read(box.data(), "monitor")
+                .forEach((name, value) -> assertFalse(
+                        name.startsWith("io.arewealive") && value.matches("(?s)javax?\\.[\\w.]*Exception.*"),
+                        () -> name + ": " + value));
+        assertFalse(Agent.of(box).walk("").isEmpty());
+        assertEventTableIsComplete(box);
+    }
+
+    private static void assertPagesWork(Box box) throws IOException, InterruptedException {
+        String port = Files.readAllLines(settings(box)).stream()
+                .filter(line -> line.startsWith(HTTP_PORT))
+                .findFirst()
+                .orElseThrow()
+                .substring(HTTP_PORT.length());
+        HttpClient client = HttpClient.newHttpClient();
+        for (String page : PAGES) {
+            HttpResponse<String> response = client.send(
+                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + page))
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+            assertEquals(200, response.statusCode(), () -> page + ": " + response.body());
+        }
+    }
+
+    private static void assertEventTableIsComplete(Box box) {
+        long last;
+        try (Server server = box.connect()) {
+            last = server.events().last(EventStream.CLUSTER);
+        }
+        var rows = Agent.of(box).walk(EVENT_MESSAGES).keySet();
+        assertTrue(
+                last > 0
+                        && LongStream.rangeClosed(1, last).allMatch(each -> rows.contains(EVENT_MESSAGES + "." + each)),
+                () -> box.name() + " has " + last + " events, but its table only " + rows);
+    }
+
+    private static Path settings(Box box) {
+        return box.directory().resolve("awa.properties");
+    }
+}
