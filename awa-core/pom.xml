@@ -219,6 +219,78 @@
                 </configuration>
               </execution>
               <execution>
+                <!-- PoolContractIT loads each directory by itself. -->
+                <id>pools</id>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.apache.tomcat</groupId>
+                      <artifactId>tomcat-jdbc</artifactId>
+                      <version>10.1.31</version>
+                      <outputDirectory>${project.build.directory}/pools/tomcat-10</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.tomcat</groupId>
+                      <artifactId>tomcat-juli</artifactId>
+                      <version>10.1.31</version>
+                      <outputDirectory>${project.build.directory}/pools/tomcat-10</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.tomcat</groupId>
+                      <artifactId>tomcat-jdbc</artifactId>
+                      <version>11.0.29</version>
+                      <outputDirectory>${project.build.directory}/pools/tomcat-11</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.tomcat</groupId>
+                      <artifactId>tomcat-juli</artifactId>
+                      <version>11.0.29</version>
+                      <outputDirectory>${project.build.directory}/pools/tomcat-11</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.commons</groupId>
+                      <artifactId>commons-dbcp2</artifactId>
+                      <version>2.14.0</version>
+                      <outputDirectory>${project.build.directory}/pools/dbcp2</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.commons</groupId>
+                      <artifactId>commons-pool2</artifactId>
+                      <version>2.13.0</version>
+                      <outputDirectory>${project.build.directory}/pools/dbcp2</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.mchange</groupId>
+                      <artifactId>c3p0</artifactId>
+                      <version>0.12.0</version>
+                      <outputDirectory>${project.build.directory}/pools/c3p0</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>com.mchange</groupId>
+                      <artifactId>mchange-commons-java</artifactId>
+                      <version>0.4.0</version>
+                      <outputDirectory>${project.build.directory}/pools/c3p0</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.agroal</groupId>
+                      <artifactId>agroal-pool</artifactId>
+                      <version>3.2.1</version>
+                      <outputDirectory>${project.build.directory}/pools/agroal</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.agroal</groupId>
+                      <artifactId>agroal-api</artifactId>
+                      <version>3.2.1</version>
+                      <outputDirectory>${project.build.directory}/pools/agroal</outputDirectory>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+              <execution>
                 <id>pinned-newest</id>
                 <phase>generate-test-resources</phase>
                 <goals>

@@ -186,7 +186,9 @@ public enum ProblemCode {
     /** The reporting node has recently failed to renew a lease in time, although it was running. */
     LEASE_LOST,
     /** A service, machine or check changes its state again and again. */
-    SERVICE_FLAPPING;
+    SERVICE_FLAPPING,
+    /** The database has no connection to spare. */
+    CONNECTION_LIMIT;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -65,6 +65,7 @@ import io.arewealive.core.storage.log.Disk;
 import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.core.storage.log.LogStats;
+import io.arewealive.core.storage.pool.ConnectionLimit;
 import io.arewealive.log.LogDisk;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
@@ -86,6 +87,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -125,6 +127,7 @@ final class NodeAssembly {
     private Optional<KnownNodesWriter> knownNodesWriter = Optional.empty();
     private volatile Runnable onSnapshot = () -> {};
     private volatile boolean needsDatabase = true;
+    private volatile boolean hasLeases;
 
     /** How far the clock of this node was behind that of the cluster when it began to stop. */
     private volatile long clockLagMillis;
@@ -217,7 +220,8 @@ final class NodeAssembly {
             CoreEvents events,
             NodeRequests requests,
             CommandSubmitter commands,
-            EffectiveSettings settings) {}
+            EffectiveSettings settings,
+            ConnectionLimit limit) {}
 
     /** Components are closed in the reverse order of their creation. */
     private Awa assemble() {
@@ -233,7 +237,8 @@ final class NodeAssembly {
     private Opened open() {
         var keySource = new KeySource(config, wallClock);
         keys = keySource.openFile();
-        var storage = closeSequence.add(new Storage(config, plan, wallClock, threads, () -> needsDatabase));
+        var storage =
+                closeSequence.add(new Storage(config, plan, wallClock, threads, () -> needsDatabase, () -> hasLeases));
         if (config.place().directory().map(DataDirectory::isNew).orElse(true)) {
             HeapCheck.ofProcess().requireRoomFor(config, wording);
         }
@@ -387,14 +392,16 @@ final class NodeAssembly {
         var resources = new Controllers.Resources(
                 exec, events, requests, statusAssembler::status, data.path(), calls.startup(), new LeaseTimes(config));
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
-        statusAssembler.setLocalProblems(() -> Stream.concat(
-                        controllers.problems().stream(), opened.storage().problems())
+        var limit = new ConnectionLimit(threads, opened.storage().connections().toList(), requests);
+        statusAssembler.setLocalProblems(() -> Stream.of(
+                        controllers.problems().stream(), opened.storage().problems(), limit.problem().stream())
+                .flatMap(Function.identity())
                 .toList());
         statusAssembler.setSources(
                 controllers.failover().leaderships()::drivers,
                 controllers.failover().jobs()::conflicts);
         var settings = new EffectiveSettings(config.withPort(opened.channel().port()), snapshots);
-        return new Active(controllers, context, resources, events, requests, commands, settings);
+        return new Active(controllers, context, resources, events, requests, commands, settings, limit);
     }
 
     private void followSnapshots(Running running, Active active) {
@@ -411,6 +418,7 @@ final class NodeAssembly {
         onSnapshot = () -> {
             controllers.snapshotChanged();
             controllers.isolated("the comparison of settings", adoption::snapshotChanged);
+            controllers.isolated("the check of the pool", active.limit()::update);
             boolean canWork =
                     snapshots.latest().joined() && snapshots.latest().status().quorum();
             controllers.isolated(
@@ -637,6 +645,7 @@ final class NodeAssembly {
         calls.startup().published(snapshot);
         needsDatabase = !snapshot.status().quorum()
                 || snapshot.status().voters().contains(snapshot.status().viewer());
+        hasLeases = snapshot.keys().view().totals().leases() > 0;
         updateKeyExpiry();
         knownNodesWriter.ifPresent(each -> each.update(snapshot));
         tieBreakerLog.update(snapshot.status());

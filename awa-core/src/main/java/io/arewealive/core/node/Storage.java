@@ -34,13 +34,17 @@ final class Storage implements AutoCloseable {
     private final Optional<HostConnections> tieBreakerConnections;
     private final Optional<DiscoveryTable> discoveryTable;
 
-    /** @param needsDatabase whether the quorum may depend on a request of this node */
+    /**
+     * @param needsDatabase whether the quorum may depend on a request of this node
+     * @param hasLeases whether work would be lost without the database
+     */
     Storage(
             AwaConfig config,
             AwaProvider.Plan plan,
             InstantSource wallClock,
             Threads threads,
-            BooleanSupplier needsDatabase) {
+            BooleanSupplier needsDatabase,
+            BooleanSupplier hasLeases) {
         this.config = config;
         this.plan = plan;
         this.wallClock = wallClock;
@@ -49,7 +53,7 @@ final class Storage implements AutoCloseable {
                 threads,
                 source,
                 new HostConnections.Options(
-                        allowsOwn, HostConnections.LIFETIME, subject, needsDatabase, config::masked));
+                        allowsOwn, HostConnections.LIFETIME, subject, needsDatabase, hasLeases, config::masked));
         DiscoverySettings settings = config.start().discovery();
         Optional<DataSource> discovery = plan.dataSource("awa.discovery").filter(unused -> settings.database());
         Optional<DataSource> tieBreaker = config.setting("awa.tie-breaker")
@@ -73,7 +77,7 @@ final class Storage implements AutoCloseable {
         return connections().flatMap(each -> each.problem().stream());
     }
 
-    private Stream<HostConnections> connections() {
+    Stream<HostConnections> connections() {
         return Stream.concat(discoveryConnections.stream(), tieBreakerConnections.stream())
                 .distinct();
     }

@@ -56,6 +56,10 @@ final class ApplicationFixture implements AutoCloseable {
         return pool;
     }
 
+    void closeAtEnd(AutoCloseable resource) {
+        started.push(resource);
+    }
+
     void exhaust(HikariDataSource pool) throws SQLException {
         for (int i = 0; i < pool.getMaximumPoolSize(); i++) {
             Connection held = pool.getConnection();

@@ -4,6 +4,7 @@ import static io.arewealive.core.node.ApplicationFixture.awaitProblem;
 import static io.arewealive.core.node.ApplicationFixture.instance;
 import static io.arewealive.core.node.ApplicationFixture.write;
 import static io.arewealive.core.node.TestCluster.awaiting;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -11,6 +12,7 @@ import io.arewealive.Awa;
 import io.arewealive.failover.Schedule;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
 import io.arewealive.testkit.Ports;
 import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
@@ -123,6 +125,31 @@ class BusyPoolIT {
         first.close();
 
         write(second, "alone");
+    }
+
+    @Test
+    void givesWayToThePoolOfAnotherInstanceAtTheLimit() throws SQLException {
+        application.execute(
+                "DROP SCHEMA IF EXISTS shop CASCADE",
+                "DROP USER IF EXISTS shop",
+                "CREATE USER shop CONNECTION LIMIT 6",
+                "CREATE SCHEMA shop AUTHORIZATION shop");
+        HikariDataSource first = application.pool(3);
+        first.setUsername("shop");
+        Awa former = application.start(instance("a").database(first));
+        write(former, "alone");
+        awaiting().until(() -> application.count("pg_stat_activity WHERE usename = 'shop'") == 4);
+
+        HikariDataSource second = application.pool(3);
+        second.setUsername("shop");
+        write(application.start(instance("b").database(second)), "together");
+
+        application.exhaust(second); // fails after 30 s
+        assertEquals(
+                Severity.INFO,
+                awaitProblem(former, ProblemCode.CONNECTION_LIMIT).severity());
+        application.awaitWarning("AWA gives way");
+        write(former, "borrowing");
     }
 
     @Test

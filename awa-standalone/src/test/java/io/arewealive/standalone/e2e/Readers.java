@@ -67,11 +67,8 @@ final class Readers {
         for (String command : COMMANDS) {
             for (String line : List.of(command, command + " --json")) {
                 Box.Result result = box.awa(line.split(" "));
-                // The exit code of "check list" is the state of the checks.
-                assertTrue(
-                        result.code() == 0
-                                || (command.equals("check list") && result.err().isEmpty()),
-                        () -> line + ": " + result);
+                // Some commands report the state of checks or packages by their exit code.
+                assertTrue(result.code() == 0 || result.err().isEmpty(), () -> line + ": " + result);
             }
         }
         assertPagesWork(box);

@@ -13,8 +13,20 @@ public final class LoginLimits {
     private static final String SECONDS = Long.toString(RESPONSE_TIMEOUT.toSeconds());
     private static final String MILLIS = Long.toString(RESPONSE_TIMEOUT.toMillis());
 
+    /** PostgreSQL's driver cancels a statement over a second connection, and waits for that before it reports any result. */
+    private static final String CANCEL_SECONDS = "3";
+
     private static final Map<String, Map<String, String>> BY_URL = Map.of(
-            "jdbc:postgresql:", Map.of("connectTimeout", SECONDS, "loginTimeout", SECONDS, "socketTimeout", SECONDS),
+            "jdbc:postgresql:",
+                    Map.of(
+                            "connectTimeout",
+                            SECONDS,
+                            "loginTimeout",
+                            SECONDS,
+                            "socketTimeout",
+                            SECONDS,
+                            "cancelSignalTimeout",
+                            CANCEL_SECONDS),
             "jdbc:mysql:", Map.of("connectTimeout", MILLIS, "socketTimeout", MILLIS),
             "jdbc:mariadb:", Map.of("connectTimeout", MILLIS, "socketTimeout", MILLIS),
             "jdbc:sqlserver:", Map.of("loginTimeout", SECONDS, "socketTimeout", MILLIS),

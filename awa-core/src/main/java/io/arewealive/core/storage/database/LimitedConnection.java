@@ -8,10 +8,12 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A connection whose requests have time limits. Closing it restores its settings, because it may belong to a pool of the host application. */
+/** A connection whose requests have time limits. It may belong to a pool of the host application, which gets it back as it was, or not at all. */
 public final class LimitedConnection implements AutoCloseable {
     private static final int QUERY_TIMEOUT_SECONDS = 2;
     private static final String QUERY_CANCELED = "57014";
@@ -30,14 +32,21 @@ public final class LimitedConnection implements AutoCloseable {
     /** The query timeout of the application. H2 keeps it for the whole connection, not for one statement. */
     private OptionalInt queryTimeout = OptionalInt.empty();
 
+    private final AtomicInteger steps = new AtomicInteger();
+    private volatile boolean isAbandoned;
+
     public LimitedConnection(Connection connection) {
+        this(connection, LoginLimits.RESPONSE_TIMEOUT);
+    }
+
+    /** @param responseTimeout the time without a response after which the driver closes the connection */
+    public LimitedConnection(Connection connection, Duration responseTimeout) {
         this.connection = connection;
-        this.networkTimeout = limitResponseTime(connection);
+        this.networkTimeout = limitResponseTime(connection, Math.toIntExact(responseTimeout.toMillis()));
     }
 
     /** Sets a network timeout, and returns the former one. Returns nothing if that is short enough, or the driver supports none. */
-    private static OptionalInt limitResponseTime(Connection connection) {
-        int limit = Math.toIntExact(LoginLimits.RESPONSE_TIMEOUT.toMillis());
+    private static OptionalInt limitResponseTime(Connection connection, int limit) {
         try {
             // HSQLDB rejects the call with SQL state 0A000, after which HikariCP discards the connection.
             if (!connection.getMetaData().getDatabaseProductName().startsWith("HSQL")) {
@@ -47,14 +56,25 @@ public final class LimitedConnection implements AutoCloseable {
                     return OptionalInt.of(former);
                 }
             }
-        } catch (SQLException | AbstractMethodError e) {
+        } catch (SQLException | RuntimeException | AbstractMethodError e) {
             // AbstractMethodError: the driver is older than the method
         }
         return OptionalInt.empty();
     }
 
     public Connection jdbc() {
+        steps.incrementAndGet();
         return connection;
+    }
+
+    /** Returns a number that changes before each request. Thread-safe. */
+    public int progress() {
+        return steps.get();
+    }
+
+    /** Makes further statements fail, because their result is no longer expected. Thread-safe. */
+    public void abandon() {
+        isAbandoned = true;
     }
 
     public DatabaseProduct product() throws SQLException {
@@ -72,7 +92,10 @@ public final class LimitedConnection implements AutoCloseable {
 
     /** Prepares a statement with a time limit. */
     public PreparedStatement prepare(String sql) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(sql);
+        if (isAbandoned) {
+            throw new SQLTimeoutException("the request was abandoned");
+        }
+        PreparedStatement statement = jdbc().prepareStatement(sql);
         if (queryTimeout.isEmpty()) {
             queryTimeout = OptionalInt.of(statement.getQueryTimeout());
         }
@@ -148,15 +171,15 @@ public final class LimitedConnection implements AutoCloseable {
         if (!connection.getAutoCommit()) {
             if (commit) {
                 connection.clearWarnings();
-                connection.commit();
+                jdbc().commit();
                 requireReplicated(connection.getWarnings());
             } else {
-                connection.rollback();
+                jdbc().rollback();
             }
         }
     }
 
-    /** Closes a connection that belongs to no pool. It sends no request, so another thread may still be waiting for one. */
+    /** Closes the connection without restoring it, which suffices if it belongs to no pool. It sends no request, so another thread may still be waiting for one. */
     public void discard() {
         try {
             connection.close();
@@ -165,11 +188,10 @@ public final class LimitedConnection implements AutoCloseable {
         }
     }
 
-    /** Rolls back what is not committed, restores the settings, and closes the connection. */
+    /** Rolls back what is not committed, restores the settings, and closes the connection. If that fails, its pool discards it. */
     @Override
     public void close() {
-        try (connection;
-                Statement statement = connection.createStatement()) {
+        try (Statement statement = connection.createStatement()) {
             endTransaction(false);
             if (restoresAutoCommit) {
                 setAutoCommit(!connection.getAutoCommit());
@@ -180,8 +202,10 @@ public final class LimitedConnection implements AutoCloseable {
             if (networkTimeout.isPresent()) {
                 connection.setNetworkTimeout(Runnable::run, networkTimeout.getAsInt());
             }
-        } catch (SQLException e) {
-            // the connection is broken
+        } catch (SQLException | RuntimeException e) {
+            PoolEviction.evict(connection);
+        } finally {
+            discard();
         }
     }
 }

@@ -2,7 +2,6 @@ package io.arewealive.core.storage.database;
 
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
-import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -52,7 +51,7 @@ public record UniqueKey(String table, List<String> columns) {
         String column = columns.get(columns.size() - 1);
         try {
             if (connection.product() != DatabaseProduct.POSTGRESQL) {
-                return isMissingInMetadata(connection.jdbc(), column);
+                return isMissingInMetadata(connection, column);
             }
             try (PreparedStatement select = connection.prepare(IN_POSTGRESQL)) {
                 select.setString(1, table);
@@ -70,17 +69,22 @@ public record UniqueKey(String table, List<String> columns) {
         }
     }
 
-    private boolean isMissingInMetadata(Connection connection, String column) throws SQLException {
-        DatabaseMetaData metadata = connection.getMetaData();
-        String name = metadata.storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : table;
-        String catalog = connection.getCatalog();
-        String schema = connection.getSchema();
-        return !contains(metadata.getPrimaryKeys(catalog, schema, name), "COLUMN_NAME", column)
-                && !contains(metadata.getIndexInfo(catalog, schema, name, true, true), "COLUMN_NAME", column)
+    private boolean isMissingInMetadata(LimitedConnection connection, String column) throws SQLException {
+        String name = metadata(connection).storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : table;
+        String catalog = connection.jdbc().getCatalog();
+        String schema = connection.jdbc().getSchema();
+        return !contains(metadata(connection).getPrimaryKeys(catalog, schema, name), "COLUMN_NAME", column)
+                && !contains(
+                        metadata(connection).getIndexInfo(catalog, schema, name, true, true), "COLUMN_NAME", column)
                 && contains(
-                        metadata.getTables(catalog, schema, name, new String[] {"TABLE", "BASE TABLE"}),
+                        metadata(connection).getTables(catalog, schema, name, new String[] {"TABLE", "BASE TABLE"}),
                         "TABLE_NAME",
                         name);
+    }
+
+    /** Called for each query, so that each has the whole time limit. */
+    private static DatabaseMetaData metadata(LimitedConnection connection) throws SQLException {
+        return connection.jdbc().getMetaData();
     }
 
     private static boolean contains(ResultSet rows, String label, String value) throws SQLException {

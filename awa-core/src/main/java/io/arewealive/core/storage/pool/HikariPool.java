@@ -19,6 +19,14 @@ import javax.sql.DataSource;
  * @param pool its {@code HikariPoolMXBean}
  */
 record HikariPool(Class<?> type, Object config, Object pool) {
+    private static final int SUSPENDED = 1;
+
+    record Credentials(Optional<String> user, Optional<String> password) {
+        @Override
+        public String toString() {
+            return user.orElse("");
+        }
+    }
 
     /** Returns the class {@code HikariDataSource}, if the application has it. */
     static Optional<Class<?>> typeFor(DataSource source) {
@@ -68,18 +76,43 @@ record HikariPool(Class<?> type, Object config, Object pool) {
         return (int) get(type, config, "getMaximumPoolSize").orElse(Integer.MAX_VALUE);
     }
 
+    /** Returns whether the pool has fewer connections than it wants, even if no thread waits for one yet. */
+    boolean lacksConnections() {
+        return needsToGrow()
+                || count("getTotalConnections")
+                        < Math.min(maxSize(), (int)
+                                get(type, config, "getMinimumIdle").orElse(0));
+    }
+
+    boolean allowsSuspension() {
+        return get(type, config, "isAllowPoolSuspension").equals(Optional.of(true));
+    }
+
+    boolean isSuspended() {
+        try {
+            return pool.getClass().getField("poolState").getInt(pool) == SUSPENDED;
+        } catch (ReflectiveOperationException e) {
+            return false;
+        }
+    }
+
+    /** Returns the credentials that the pool would use now. */
+    Credentials credentials() {
+        Optional<Object> provided = providedCredentials();
+        Function<String, Optional<String>> login = getter -> provided.isPresent()
+                ? get(provided.get().getClass(), provided.get(), getter).map(String::valueOf)
+                : text(getter);
+        return new Credentials(login.apply("getUsername"), login.apply("getPassword"));
+    }
+
     /** Opens a connection as the pool would now, but outside of it. */
-    Connection connect() throws SQLException {
+    Connection connect(Credentials credentials) throws SQLException {
         var driver = (DataSource) get(pool.getClass(), pool, "getUnwrappedDataSource")
                 .orElseThrow(() -> new SQLException("this version of HikariCP does not reveal its driver"));
-        Optional<Object> credentials = credentials();
-        Function<String, Optional<String>> login = getter -> credentials.isPresent()
-                ? get(credentials.get().getClass(), credentials.get(), getter).map(String::valueOf)
-                : text(getter);
-        Optional<String> user = login.apply("getUsername");
-        return user.isEmpty()
+        return credentials.user().isEmpty()
                 ? driver.getConnection()
-                : driver.getConnection(user.get(), login.apply("getPassword").orElse(null));
+                : driver.getConnection(
+                        credentials.user().get(), credentials.password().orElse(null));
     }
 
     /** Prepares a connection as the pool prepares its own. */
@@ -105,7 +138,7 @@ record HikariPool(Class<?> type, Object config, Object pool) {
     }
 
     /** Short-lived passwords come from a provider, or from a subclass that overrides one of two getters, depending on the version. */
-    private Optional<Object> credentials() {
+    private Optional<Object> providedCredentials() {
         boolean overridesPassword = method(config.getClass(), "getPassword")
                 .filter(getter -> !getter.getDeclaringClass().isAssignableFrom(type))
                 .isPresent();

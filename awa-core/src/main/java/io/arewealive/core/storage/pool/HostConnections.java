@@ -1,11 +1,14 @@
 package io.arewealive.core.storage.pool;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.base.values.LoginLimits;
 import io.arewealive.core.storage.database.LimitedConnection;
+import io.arewealive.core.storage.database.PoolEviction;
 import io.arewealive.show.FailureText;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,24 +27,31 @@ public final class HostConnections implements Connections, AutoCloseable {
     /** The shortest {@code maxLifetime} that HikariCP accepts. */
     public static final Duration LIFETIME = Duration.ofSeconds(30);
 
+    /** After this wait for the pool, a request takes the connection beside it if there is one. Far less than what pauses leader tasks. */
+    private static final Duration PATIENCE = Duration.ofMillis(100);
+
+    /** The network timeout for a pool that might lend a closed connection again. A request is abandoned earlier, but keeps its connection open. */
+    private static final Duration TIMEOUT_WITHOUT_EVICTION = Duration.ofSeconds(30);
+
     private final Threads threads;
     private final DataSource source;
     private final Options options;
     private final Optional<Class<?>> hikari;
     private final PoolWaits waits;
+    private final RequestThreads requests;
 
     /** The state of a borrowed connection. */
     private volatile Optional<SessionState> session = Optional.empty();
 
-    // guarded by this
-    private Optional<Derived> derived = Optional.empty();
-    private boolean isClosed;
+    private volatile Optional<Derived> derived = Optional.empty(); // changed under the lock of this
+    private boolean isClosed; // guarded by this
 
     /**
      * How connections are obtained.
      *
      * @param subject the subject of problems
      * @param isNeeded whether the quorum may depend on the next request. Other nodes borrow unless the pool is exhausted
+     * @param hasLeases whether work would be lost without the database
      * @param masking removes secrets from a message
      */
     public record Options(
@@ -49,9 +59,13 @@ public final class HostConnections implements Connections, AutoCloseable {
             Duration lifetime,
             String subject,
             BooleanSupplier isNeeded,
+            BooleanSupplier hasLeases,
             UnaryOperator<String> masking) {}
 
     private record Derived(HikariPool pool, OwnConnection own) {}
+
+    /** A connection for one task: that of {@code owner}, or else a borrowed one. */
+    private record Taken(LimitedConnection connection, Optional<OwnConnection> owner) {}
 
     public HostConnections(Threads threads, DataSource source, Options options) {
         this.threads = threads;
@@ -59,22 +73,23 @@ public final class HostConnections implements Connections, AutoCloseable {
         this.options = options;
         this.hikari = HikariPool.typeFor(source);
         this.waits = new PoolWaits(threads);
+        this.requests = new RequestThreads(threads);
     }
 
     @Override
     public <T> T use(Work<T> work) throws SQLException {
-        Optional<Derived> found = derive();
-        Optional<LimitedConnection> own = found.isPresent() ? take(found.get()) : Optional.empty();
-        if (own.isEmpty()) {
-            return borrow(work, found);
+        Optional<Taken> own = takeOwn(false);
+        Taken taken = own.isPresent() ? own.get() : waits.measure(this::awaitConnection, this::describeWait);
+        LimitedConnection connection = taken.connection();
+        if (taken.owner().isEmpty()) {
+            return requests.run(connection, borrowed -> useBorrowed(borrowed, work), succeeded -> connection.close());
         }
-        boolean succeeded = false;
+        OwnConnection owner = taken.owner().get();
         try {
-            T result = work.with(own.get());
-            succeeded = true;
-            return result;
-        } finally {
-            found.orElseThrow().own().release(own.get(), succeeded);
+            return requests.run(connection, work, succeeded -> owner.release(connection, succeeded));
+        } catch (SQLException e) {
+            owner.retire(connection); // an abandoned task has not released it yet
+            throw e;
         }
     }
 
@@ -83,33 +98,89 @@ public final class HostConnections implements Connections, AutoCloseable {
         return waits.problem();
     }
 
-    private Optional<LimitedConnection> take(Derived from) throws SQLException {
-        demand(from);
-        boolean poolWouldWait = !from.pool().hasIdleConnection();
+    /** Returns the refusal that has shown that the database is at its limit of connections. */
+    public Optional<String> limit() {
+        return derived.flatMap(each -> each.own().limit()).map(this::describe);
+    }
+
+    /** Returns whether the pool has fewer connections than it wants. Does not block. */
+    public boolean poolLacksConnections() {
+        return derived.filter(each -> each.pool().lacksConnections()).isPresent();
+    }
+
+    /** Has the connection beside the pool closed if the database is at its limit, and this node can borrow instead. Does not block. */
+    public void testLimit() {
+        derived.ifPresent(each -> each.own().renewEarly());
+    }
+
+    /** @param isLate whether the pool has already kept this request waiting */
+    private Optional<Taken> takeOwn(boolean isLate) throws SQLException {
+        Optional<Derived> found = derive();
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        HikariPool pool = found.get().pool();
+        OwnConnection own = found.get().own();
+        boolean poolWouldWait = !pool.hasIdleConnection();
+        if (wantsOwn(pool) && poolWouldWait) {
+            own.demandUrgently();
+        } else {
+            demand(found.get());
+        }
+        if (pool.allowsSuspension() && !poolWouldWait && !isLate) {
+            return Optional
+                    .empty(); // a short suspension may have passed unnoticed, and led the pool to another database
+        }
         try {
-            Optional<LimitedConnection> own = from.own().take(poolWouldWait);
-            Optional<SQLException> down = from.own().outage();
-            if (own.isEmpty() && poolWouldWait && down.isPresent() && wantsOwn(from.pool())) {
+            Optional<LimitedConnection> taken = own.take(poolWouldWait && !isLate);
+            Optional<SQLException> down = own.outage();
+            if (taken.isEmpty() && poolWouldWait && !isLate && down.isPresent() && wantsOwn(pool)) {
                 // Waiting in the queue of the pool would outlast the return of the database.
                 throw new SQLException(down.get().getMessage(), down.get().getSQLState(), down.get());
             }
-            return own;
+            return taken.map(connection -> new Taken(connection, Optional.of(own)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SQLException("interrupted while waiting for a connection", e);
         }
     }
 
-    private <T> T borrow(Work<T> work, Optional<Derived> found) throws SQLException {
-        try (var borrowed = new LimitedConnection(waits.borrow(source, () -> describeWait(found)))) {
-            if (options.allowsOwn()
-                    && (session.isEmpty()
-                            || found.flatMap(each -> each.own().failure()).isPresent())) {
-                derive().ifPresent(started ->
-                        learnSession(borrowed, started)); // the first request may have started the pool
-            }
-            return work.with(borrowed);
+    /** Waits for the pool, and for the connection beside it: the application may have taken the last idle one a moment ago. */
+    private Taken awaitConnection() throws SQLException {
+        if (hikari.isEmpty() || !options.allowsOwn()) {
+            return borrowed(source.getConnection());
         }
+        try (var pending = new PendingBorrow(source, requests)) {
+            Optional<Taken> taken = Optional.empty();
+            while (taken.isEmpty()) {
+                Optional<Connection> lent = pending.await(PATIENCE);
+                taken = lent.isPresent() ? lent.map(this::borrowed) : takeOwn(true);
+            }
+            return taken.get();
+        }
+    }
+
+    private Taken borrowed(Connection connection) {
+        boolean mayBreak = derived.isPresent() || PoolEviction.isSupported(connection);
+        return new Taken(
+                new LimitedConnection(connection, mayBreak ? LoginLimits.RESPONSE_TIMEOUT : TIMEOUT_WITHOUT_EVICTION),
+                Optional.empty());
+    }
+
+    private <T> T useBorrowed(LimitedConnection borrowed, Work<T> work) throws SQLException {
+        if (options.allowsOwn()
+                && (session.isEmpty()
+                        || ownFailure()
+                                .filter(e -> LoginFailure.of(e) != LoginFailure.LIMIT)
+                                .isPresent())) {
+            derive().ifPresent(
+                            started -> learnSession(borrowed, started)); // the first request may have started the pool
+        }
+        return work.with(borrowed);
+    }
+
+    private Optional<SQLException> ownFailure() {
+        return derived.flatMap(each -> each.own().failure());
     }
 
     private void learnSession(LimitedConnection borrowed, Derived from) {
@@ -139,22 +210,30 @@ public final class HostConnections implements Connections, AutoCloseable {
         return !source.getClass().equals(pool.type());
     }
 
-    /** Follows a data source that routes to another pool, replaces its pool, or is closed. */
+    /** Follows a data source that routes to another pool, replaces its pool, suspends it, or is closed. */
     private Optional<Derived> derive() {
-        Optional<HikariPool> pool = hikari.flatMap(type -> HikariPool.behind(source, type));
+        Optional<HikariPool> pool = currentPool().filter(each -> !each.isSuspended());
         synchronized (this) {
             if (!isClosed && !pool.equals(derived.map(Derived::pool))) {
                 derived.ifPresent(former -> former.own().close());
                 session = Optional.empty();
-                derived = pool.map(each -> new Derived(
-                        each, new OwnConnection(threads, () -> open(each), each::needsToGrow, options.lifetime())));
+                derived = pool.map(each -> new Derived(each, ownConnectionBeside(each)));
             }
             return derived;
         }
     }
 
-    private LimitedConnection open(HikariPool pool) throws SQLException {
-        var connection = new LimitedConnection(pool.connect());
+    private Optional<HikariPool> currentPool() {
+        return hikari.flatMap(type -> HikariPool.behind(source, type));
+    }
+
+    private OwnConnection ownConnectionBeside(HikariPool pool) {
+        var login = new PoolLogin(pool, threads::nowNanos);
+        return new OwnConnection(threads, () -> open(pool, login), pool, options.hasLeases(), options.lifetime());
+    }
+
+    private LimitedConnection open(HikariPool pool, PoolLogin login) throws SQLException {
+        var connection = new LimitedConnection(login.connect());
         try {
             pool.initialize(connection);
             if (isWrapped(pool)) {
@@ -169,15 +248,16 @@ public final class HostConnections implements Connections, AutoCloseable {
         }
     }
 
-    private Optional<Problem> describeWait(Optional<Derived> found) {
+    private Optional<Problem> describeWait() {
+        Optional<Derived> found = derived;
         if (found.filter(each -> !each.pool().isExhausted()).isPresent()) {
             return Optional.empty();
         }
         String pool = found.map(each -> "the pool " + each.pool().name() + ", which the application has exhausted")
-                .orElse(source.getClass().getName() + ": that pool is exhausted, or does not reach the database");
-        String cause = found.flatMap(each -> each.own().failure())
-                .map(e -> "; a connection of its own has failed: "
-                        + options.masking().apply(FailureText.firstLine(e)))
+                .orElse(source.getClass().getName()
+                        + ": that pool is exhausted or suspended, or does not reach the database");
+        String cause = ownFailure()
+                .map(e -> "; a connection of its own has failed: " + describe(e))
                 .orElse("");
         return Optional.of(
                 new Problem(
@@ -189,10 +269,17 @@ public final class HostConnections implements Connections, AutoCloseable {
                                 + "enlarge the pool, or give AWA a DataSource of its own; work that depends on the database pauses during a wait"));
     }
 
+    private String describe(SQLException e) {
+        return options.masking().apply(FailureText.firstLine(e));
+    }
+
     @Override
-    public synchronized void close() {
-        isClosed = true;
-        derived.ifPresent(each -> each.own().close());
-        derived = Optional.empty();
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+            derived.ifPresent(each -> each.own().close());
+            derived = Optional.empty();
+        }
+        requests.close();
     }
 }

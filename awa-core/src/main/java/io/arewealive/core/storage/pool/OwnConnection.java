@@ -6,31 +6,35 @@ import io.arewealive.core.storage.database.LimitedConnection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
  * One connection outside of the application's pool. The thread {@code awa-connection} opens and renews it, so that no request waits for a
  * slow login, and ends together with it when it is no longer demanded. Thread-safe.
+ *
+ * <p>A renewal opens the new connection beside the former one, and so shows whether the database has one to spare. If not, this may be the
+ * connection that an application needs, and it is closed as soon as requests can do without it. Until a renewal succeeds again, it is kept only
+ * while the pool has none to lend.
  */
 final class OwnConnection implements AutoCloseable {
     private static final long MAX_WAIT_NANOS = LoginLimits.RESPONSE_TIMEOUT.toNanos();
     private static final long TEST_AFTER_NANOS = Duration.ofMillis(500).toNanos();
-    private static final Duration RECONNECT_PAUSE = Duration.ofMillis(200);
+    private static final Duration MIN_RECONNECT_PAUSE = Duration.ofMillis(200);
+    private static final Duration MAX_RECONNECT_PAUSE = Duration.ofSeconds(2);
+
+    /** The pause between two attempts to reconnect is the duration of the outage divided by this. */
+    private static final int OUTAGE_PER_PAUSE = 20;
+
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
     private static final int REFUSALS_PER_LIFETIME = 3;
     private static final long MIN_RENEWAL_NANOS = Duration.ofSeconds(2).toNanos();
 
-    /** The class of SQL states for a wrong user or password. */
-    private static final String INVALID_AUTHORIZATION = "28";
-
-    /** The SQL states of a server that is down or starting, unlike one that refuses a login. */
-    private static final Set<String> UNREACHABLE = Set.of("08000", "08001", "08006", "08S01", "57P03");
-
     private final Threads threads;
     private final Logins logins;
-    private final BooleanSupplier poolNeedsToGrow;
+    private final HikariPool pool;
+    private final BooleanSupplier hasLeases;
     private final Duration lifetime;
 
     // guarded by this
@@ -42,30 +46,35 @@ final class OwnConnection implements AutoCloseable {
     private boolean isDemanded;
     private boolean isClosed;
     private boolean hasConnected;
+    private boolean hasGivenWay;
     private long attemptNanos;
+
+    /** The refusal that has shown that the database has no connection to spare. */
+    private Optional<SQLException> limit = Optional.empty();
 
     /** When the connection was last taken or released, or its opening began. */
     private long changedNanos;
+
+    private OptionalLong outageSinceNanos = OptionalLong.empty();
 
     interface Opener {
         LimitedConnection open() throws SQLException;
     }
 
-    OwnConnection(Threads threads, Opener opener, BooleanSupplier poolNeedsToGrow, Duration lifetime) {
+    /** @param hasLeases whether work would be lost without the database */
+    OwnConnection(Threads threads, Opener opener, HikariPool pool, BooleanSupplier hasLeases, Duration lifetime) {
         this.threads = threads;
         this.logins = new Logins(threads, opener);
-        this.poolNeedsToGrow = poolNeedsToGrow;
+        this.pool = pool;
+        this.hasLeases = hasLeases;
         this.lifetime = lifetime;
     }
 
-    /** Has the connection opened, or renewed once more. An early renewal shows whether it keeps the pool from growing. */
+    /** Has the connection opened, or renewed once more. */
     synchronized void demand() {
         isDemanded = true;
-        if (current.isPresent()
-                && threads.nowNanos() - attemptNanos > MIN_RENEWAL_NANOS
-                && poolNeedsToGrow.getAsBoolean()) {
-            isOpening = true;
-            notifyAll();
+        if ((limit.isPresent() || pool.needsToGrow()) && mayGiveWay()) {
+            renewEarly();
         }
         if (thread.filter(Thread::isAlive).isEmpty() && !isClosed) {
             var started = threads.single("awa-connection-" + threads.node(), this::keepOpen);
@@ -75,9 +84,38 @@ final class OwnConnection implements AutoCloseable {
                 return; // the process can start no further thread, so the caller borrows
             }
             thread = Optional.of(started);
-            isOpening = true;
-            changedNanos = threads.nowNanos();
+            beginOpening();
         }
+    }
+
+    /** Like {@link #demand}, but also takes back a connection that was given up, because the pool has none to lend. */
+    synchronized void demandUrgently() {
+        demand();
+        if (limit.isPresent() && current.isEmpty() && !isOpening && !mayGiveWay() && (hasGivenWay || mayAttempt())) {
+            beginOpening();
+        }
+    }
+
+    /** Finds out whether the database has a connection to spare. */
+    synchronized void renewEarly() {
+        if (current.isPresent() && mayAttempt()) {
+            beginOpening();
+        }
+    }
+
+    private synchronized boolean mayAttempt() {
+        return threads.nowNanos() - attemptNanos > MIN_RENEWAL_NANOS;
+    }
+
+    private synchronized void beginOpening() {
+        isOpening = true;
+        changedNanos = current.isPresent() ? changedNanos : threads.nowNanos();
+        notifyAll();
+    }
+
+    /** Without a lease at stake, an application that waits for its pool to grow comes first even if requests then have to wait. */
+    private boolean mayGiveWay() {
+        return pool.hasIdleConnection() || (pool.needsToGrow() && !hasLeases.getAsBoolean());
     }
 
     /**
@@ -111,18 +149,29 @@ final class OwnConnection implements AutoCloseable {
     /** Any failure replaces the connection: after a failover, it may lead to a server that only answers reads. */
     void release(LimitedConnection taken, boolean succeeded) {
         synchronized (this) {
-            if (current.equals(Optional.of(taken))) {
+            if (succeeded && current.equals(Optional.of(taken))) {
                 isTaken = false;
                 changedNanos = threads.nowNanos();
                 notifyAll();
-                if (succeeded) {
-                    return;
-                }
-                current = Optional.empty();
-                isOpening = true;
+                return;
             }
         }
+        retire(taken);
         taken.close();
+    }
+
+    /** Replaces a connection without waiting for its {@link #release}. */
+    synchronized void retire(LimitedConnection taken) {
+        if (current.equals(Optional.of(taken))) {
+            current = Optional.empty();
+            isTaken = false;
+            beginOpening();
+        }
+    }
+
+    /** Returns the refusal that has shown that the database is at its limit of connections. */
+    synchronized Optional<SQLException> limit() {
+        return limit;
     }
 
     /** Returns why there is no connection. */
@@ -135,11 +184,7 @@ final class OwnConnection implements AutoCloseable {
         if (hasConnected && isOpening && current.isEmpty() && failure.isEmpty()) {
             return Optional.of(Logins.unanswered());
         }
-        return failure().filter(OwnConnection::isUnreachable);
-    }
-
-    private static boolean isUnreachable(SQLException e) {
-        return UNREACHABLE.contains(String.valueOf(e.getSQLState()));
+        return failure().filter(cause -> LoginFailure.of(cause) == LoginFailure.UNREACHABLE);
     }
 
     private void keepOpen() {
@@ -152,39 +197,61 @@ final class OwnConnection implements AutoCloseable {
     /** Returns the time until the next attempt. */
     private Duration open() {
         try {
-            opened(Optional.of(logins.open()), Optional.empty()).ifPresent(LimitedConnection::discard);
-            return lifetime;
+            opened(logins.open()).ifPresent(LimitedConnection::discard);
+            return limit().isPresent() && pool.hasIdleConnection() ? Duration.ZERO : lifetime;
         } catch (SQLException cause) {
-            if (isUnreachable(cause)) {
-                return keepFormer(cause, RECONNECT_PAUSE);
+            LoginFailure kind = LoginFailure.of(cause);
+            boolean isAtLimit = kind == LoginFailure.LIMIT || (kind == LoginFailure.OTHER && pool.needsToGrow());
+            if (isAtLimit) {
+                refusedAtLimit(cause).ifPresent(LimitedConnection::discard);
+                return lifetime;
             }
-            Duration pause = lifetime.dividedBy(REFUSALS_PER_LIFETIME);
-            if (String.valueOf(cause.getSQLState()).startsWith(INVALID_AUTHORIZATION)
-                    || !poolNeedsToGrow.getAsBoolean()) {
-                return keepFormer(cause, pause);
-            }
-            // The server has no connection to spare, and the application needs this one.
-            opened(Optional.empty(), Optional.of(cause)).ifPresent(LimitedConnection::discard);
-            return pause;
+            return failed(cause, kind == LoginFailure.UNREACHABLE);
         }
     }
 
-    private synchronized Duration keepFormer(SQLException cause, Duration pause) {
-        attemptNanos = threads.nowNanos();
-        failure = Optional.of(cause);
-        isOpening = false;
-        notifyAll();
-        return current.isPresent() ? lifetime : pause;
+    /** Keeps the former connection, and returns the time until the next attempt. */
+    private synchronized Duration failed(SQLException cause, boolean isOutage) {
+        OptionalLong since = outageSinceNanos;
+        endAttempt(Optional.of(cause));
+        limit = Optional.empty();
+        if (current.isPresent()) {
+            return lifetime;
+        }
+        if (!isOutage) {
+            return lifetime.dividedBy(REFUSALS_PER_LIFETIME);
+        }
+        outageSinceNanos = OptionalLong.of(since.orElse(attemptNanos));
+        long pauseNanos = (attemptNanos - outageSinceNanos.getAsLong()) / OUTAGE_PER_PAUSE;
+        return Duration.ofNanos(
+                Math.max(MIN_RECONNECT_PAUSE.toNanos(), Math.min(pauseNanos, MAX_RECONNECT_PAUSE.toNanos())));
     }
 
     /** Returns the connection to close. */
-    private synchronized Optional<LimitedConnection> opened(
-            Optional<LimitedConnection> next, Optional<SQLException> cause) {
+    private synchronized Optional<LimitedConnection> refusedAtLimit(SQLException cause) {
+        endAttempt(Optional.of(cause));
+        limit = Optional.of(cause);
+        hasGivenWay = current.isPresent() && mayGiveWay();
+        return hasGivenWay ? replace(Optional.empty()) : Optional.empty();
+    }
+
+    /** Returns the connection to close. */
+    private synchronized Optional<LimitedConnection> opened(LimitedConnection next) {
+        endAttempt(Optional.empty());
+        hasConnected = true;
+        if (current.isPresent()) {
+            limit = Optional.empty();
+        }
+        return isClosed ? Optional.of(next) : replace(Optional.of(next));
+    }
+
+    private synchronized void endAttempt(Optional<SQLException> cause) {
         failure = cause;
-        hasConnected |= next.isPresent();
         attemptNanos = threads.nowNanos();
+        outageSinceNanos = OptionalLong.empty();
+        hasGivenWay = false;
         isOpening = false;
-        return isClosed ? next : replace(next);
+        notifyAll();
     }
 
     private boolean awaitRenewal(Duration pause) {
@@ -192,17 +259,18 @@ final class OwnConnection implements AutoCloseable {
         synchronized (this) {
             try {
                 awaitUntil(() -> isOpening, threads.nowNanos() + pause.toNanos());
-                isOpening = !isClosed && (isOpening || isDemanded);
+                isOpening = !isClosed && (isOpening || isDemanded || pause.isZero());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 isOpening = false;
             }
-            isDemanded = false;
+            isDemanded &= pause.isZero();
             if (isOpening) {
                 changedNanos = current.isPresent() ? changedNanos : threads.nowNanos();
                 return true;
             }
             thread = Optional.empty();
+            limit = Optional.empty();
             unneeded = replace(Optional.empty());
         }
         unneeded.ifPresent(LimitedConnection::discard);

@@ -3,14 +3,12 @@ package io.arewealive.core.storage.pool;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.status.Problem;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javax.sql.DataSource;
 
 /** Reports that AWA waits for the application's pool, which the state machine cannot tell from a database that is down. Thread-safe. */
 final class PoolWaits {
@@ -34,17 +32,21 @@ final class PoolWaits {
 
     private record Wait(long nanos, Supplier<Optional<Problem>> problem) {}
 
+    interface Borrowing<T> {
+        T run() throws SQLException;
+    }
+
     PoolWaits(Threads threads) {
         this.threads = threads;
         this.nextLogNanos = threads.nowNanos();
     }
 
     /** @param problem describes a long wait; empty if the pool is not its cause */
-    Connection borrow(DataSource source, Supplier<Optional<Problem>> problem) throws SQLException {
+    <T> T measure(Borrowing<T> borrowing, Supplier<Optional<Problem>> problem) throws SQLException {
         var wait = new Wait(threads.nowNanos(), problem);
         boolean isFirst = began(wait);
         try {
-            return source.getConnection();
+            return borrowing.run();
         } finally {
             ended(wait, isFirst);
         }

@@ -21,8 +21,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 @EnabledOnOs(OS.LINUX)
 class HostConnectionsIT {
@@ -54,6 +57,7 @@ class HostConnectionsIT {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final HikariDataSource pool = pool();
     private volatile boolean isNeeded = true;
+    private volatile boolean hasLeases;
 
     @BeforeEach
     void createUser() throws SQLException {
@@ -155,6 +159,149 @@ class HostConnectionsIT {
 
         await(second::isDone);
         assertTrue(problemOfWait(connections).contains("too many connections"));
+    }
+
+    @Test
+    void givesWayAtTheLimitOnlyWhileItCanBorrow() throws SQLException {
+        administer("ALTER USER " + user + " CONNECTION LIMIT 2");
+        hasLeases = true;
+        Connection held = exhaust(pool);
+        var connections = connections(pool, Duration.ofSeconds(1));
+        String own = query(connections, PID);
+        await(() -> query(connections, PID).equals(own) && connections.limit().isPresent());
+        assertEquals(own, query(connections, PID));
+
+        held.close();
+        await(() -> !query(connections, PID).equals(own));
+        awaitSessions(1);
+
+        exhaust(pool);
+        assertEquals("1", query(connections, "SELECT 1"), "it takes a connection again");
+
+        administer("ALTER USER " + user + " CONNECTION LIMIT 3");
+        await(() -> !query(connections, PID).isEmpty() && connections.limit().isEmpty());
+    }
+
+    @Test
+    void keepsItsConnectionForLeasesWhilePoolAndDatabaseAreFull() throws SQLException {
+        administer("ALTER USER " + user + " CONNECTION LIMIT 2");
+        hasLeases = true;
+        pool.setMaximumPoolSize(2);
+        pool.setMinimumIdle(0);
+        pool.setConnectionTimeout(LONG.toMillis());
+        exhaust(pool);
+        var connections = connections(pool, Duration.ofSeconds(1));
+        String own = query(connections, PID);
+        var second = new FutureTask<>(() -> pool.getConnection());
+        threads.single("application", second).start();
+        opened.push(() -> second.cancel(true));
+
+        await(() -> query(connections, PID).equals(own)
+                && connections.limit().isPresent()
+                && connections.poolLacksConnections());
+
+        assertEquals(own, query(connections, PID));
+    }
+
+    @Test
+    void waitsWhileThePoolIsSuspendedAndFollowsItToAnotherDatabase() throws Exception {
+        administer("CREATE DATABASE " + user);
+        var driver = new PGSimpleDataSource();
+        driver.setUrl(DATABASE.server().url());
+        pool.setDataSource(driver);
+        pool.setAllowPoolSuspension(true);
+        Connection held = exhaust(pool);
+        var connections = connections(pool, LONG);
+        assertEquals("postgres", query(connections, "SELECT current_database()"));
+        held.close();
+
+        pool.getHikariPoolMXBean().suspendPool();
+        var request = new FutureTask<>(() -> query(connections, "SELECT current_database()"));
+        threads.single("request", request).start();
+        pool.getHikariPoolMXBean().softEvictConnections();
+        try {
+            awaitSessions(0);
+            driver.setDatabaseName(user);
+        } finally {
+            pool.getHikariPoolMXBean().resumePool();
+        }
+
+        assertEquals(user, request.get(1, TimeUnit.MINUTES));
+        await(() -> pool.getHikariPoolMXBean().getIdleConnections() == 1
+                && !query(connections, PID).isEmpty());
+
+        pool.getHikariPoolMXBean().suspendPool(); // too short to be noticed
+        driver.setDatabaseName("postgres");
+        pool.getHikariPoolMXBean().softEvictConnections();
+        pool.getHikariPoolMXBean().resumePool();
+        await(() -> pool.getHikariPoolMXBean().getIdleConnections() == 1);
+
+        assertEquals("postgres", query(connections, "SELECT current_database()"));
+    }
+
+    /** The driver waits for the connection over which it cancels the statement; here for ever. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("long")
+    void requestToHungServerEndsWhateverTheDriverWaitsFor(boolean hasOwn) throws Exception {
+        isNeeded = hasOwn;
+        pool.addDataSourceProperty("cancelSignalTimeout", "0");
+        var connections = connections(pool, LONG);
+        query(connections, PID);
+        awaitSessions(hasOwn ? 2 : 1);
+        opened.push(() -> DATABASE.server().signal("CONT"));
+        var mayContinue = new Semaphore(0);
+        var request = new FutureTask<>(() -> connections.use(connection -> {
+            mayContinue.acquireUninterruptibly();
+            return connection.prepare(PID).execute();
+        }));
+        threads.single("request", request).start();
+        await(mayContinue::hasQueuedThreads);
+
+        DATABASE.server().signal("STOP");
+        mayContinue.release();
+
+        assertThrows(ExecutionException.class, () -> request.get(1, TimeUnit.MINUTES));
+    }
+
+    @Test
+    void asksForCredentialsOnceInAnOutageAndAgainIfTheyHaveChanged() throws SQLException {
+        var attempts = new AtomicInteger();
+        var fetches = new AtomicInteger();
+        var isDown = new AtomicBoolean();
+        var provided = new AtomicReference<>(user);
+        @SuppressWarnings("serial")
+        var driver = new PGSimpleDataSource() {
+            @Override
+            public Connection getConnection(String name, String password) throws SQLException {
+                if (isDown.get()) {
+                    attempts.incrementAndGet();
+                    throw new SQLException("down", "08001");
+                }
+                return super.getConnection(name, password);
+            }
+        };
+        driver.setUrl(DATABASE.server().url());
+        pool.setDataSource(driver);
+        pool.setCredentialsProvider(() -> {
+            fetches.incrementAndGet();
+            return Credentials.of(provided.get(), "");
+        });
+        exhaust(pool);
+        var connections = connections(pool, LONG);
+        String former = query(connections, PID);
+        int before = fetches.get();
+
+        isDown.set(true);
+        administer("SELECT pg_terminate_backend(" + former + ")");
+        await(() -> attempts.get() > 5 || query(connections, PID).isEmpty());
+        assertEquals(before + 1, fetches.get());
+
+        administer("ALTER USER " + user + " NOLOGIN");
+        provided.set("awa");
+        isDown.set(false);
+
+        await(() -> query(connections, "SELECT current_user").equals("awa"));
     }
 
     @ParameterizedTest
@@ -300,7 +447,8 @@ class HostConnectionsIT {
         var connections = new HostConnections(
                 threads,
                 source,
-                new HostConnections.Options(true, lifetime, "discovery", () -> isNeeded, text -> text));
+                new HostConnections.Options(
+                        true, lifetime, "discovery", () -> isNeeded, () -> hasLeases, text -> text));
         opened.push(connections);
         return connections;
     }

@@ -1,0 +1,64 @@
+package io.arewealive.core.storage.database;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** Removes a connection from its pool. Several pools lend a returned connection again without testing it. */
+public final class PoolEviction {
+
+    /** The packages of the pools that are known to discard an aborted connection. */
+    private static final List<String> DISCARD_ABORTED = List.of(
+            "com.zaxxer.hikari.", "org.apache.commons.dbcp2.", "org.apache.tomcat.dbcp.", "com.mchange.v2.c3p0.");
+
+    // These two lend an aborted connection again. They are no dependencies of AWA, so they are called by reflection.
+    private static final String OF_AGROAL = "io.agroal.pool.wrapper.ConnectionWrapper";
+    private static final String OF_TOMCAT = "org.apache.tomcat.jdbc.pool.PooledConnection";
+
+    private PoolEviction() {}
+
+    /** Returns whether {@link #evict} is known to work for a connection. */
+    public static boolean isSupported(Connection connection) {
+        return DISCARD_ABORTED.stream().anyMatch(connection.getClass().getName()::startsWith)
+                || isOfAgroal(connection)
+                || inTomcat(connection).isPresent();
+    }
+
+    /** Makes the pool discard a connection when it is closed. */
+    static void evict(Connection connection) {
+        try {
+            if (isOfAgroal(connection)) {
+                Object handler = connection.getClass().getMethod("getHandler").invoke(connection);
+                handler.getClass().getMethod("setFlushOnly").invoke(handler);
+            }
+            Optional<Object> pooled = inTomcat(connection);
+            if (pooled.isPresent()) {
+                pooled.get().getClass().getMethod("setDiscarded", boolean.class).invoke(pooled.get(), true);
+            }
+            connection.abort(Runnable::run);
+            // Some pools notice the end of a connection only when a call fails.
+            connection.createStatement().close();
+        } catch (SQLException | ReflectiveOperationException | RuntimeException | AbstractMethodError e) {
+            // expected from the last call; otherwise the pool has to find it by its own validation
+        }
+    }
+
+    private static boolean isOfAgroal(Connection connection) {
+        return connection.getClass().getName().equals(OF_AGROAL);
+    }
+
+    private static Optional<Object> inTomcat(Connection connection) {
+        for (Class<?> known : List.of(connection.getClass(), PoolEviction.class)) {
+            try {
+                Class<?> type = Class.forName(OF_TOMCAT, false, known.getClassLoader());
+                return Optional.<Object>ofNullable(connection.unwrap(type)).filter(type::isInstance);
+            } catch (ClassNotFoundException | LinkageError e) {
+                // the other class loader may have it
+            } catch (SQLException | RuntimeException e) {
+                return Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,88 @@
+package io.arewealive.core.storage.pool;
+
+import io.arewealive.ask.Requests;
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Makes all nodes test the database's limit of connections while the pool of this application cannot grow, and reports that limit. The nodes would
+ * otherwise notice it only at their next renewal, by which time the application's wait has failed.
+ */
+public final class ConnectionLimit {
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+    private static final String TOPIC = "awa.connection-limit";
+
+    /** Longer than a pool needs to replace a connection. */
+    private static final Duration DELAY = Duration.ofSeconds(1);
+
+    private static final Duration REPETITION = Duration.ofSeconds(5);
+
+    /** By this time, all nodes that can have given way, and the pool has tried again. */
+    private static final Duration WARNING_DELAY = Duration.ofSeconds(20);
+
+    private final Threads threads;
+    private final List<HostConnections> pools;
+    private final Requests requests;
+    private volatile Optional<Problem> problem = Optional.empty();
+
+    // accessed by the loop only
+    private OptionalLong lacksSinceNanos = OptionalLong.empty();
+    private long nextRequestNanos;
+
+    public ConnectionLimit(Threads threads, List<HostConnections> pools, Requests requests) {
+        this.threads = threads;
+        this.pools = List.copyOf(pools);
+        this.requests = requests;
+        requests.handle(TOPIC, (from, request) -> {
+            this.pools.forEach(HostConnections::testLimit);
+            return new byte[0];
+        });
+    }
+
+    /** Called by the loop with each snapshot. Does not block. */
+    public void update() {
+        long now = threads.nowNanos();
+        if (pools.stream().noneMatch(HostConnections::poolLacksConnections)) {
+            lacksSinceNanos = OptionalLong.empty();
+        } else if (lacksSinceNanos.isEmpty()) {
+            lacksSinceNanos = OptionalLong.of(now);
+            nextRequestNanos = now + DELAY.toNanos();
+        } else if (now - nextRequestNanos >= 0) {
+            nextRequestNanos = now + REPETITION.toNanos();
+            requests.send(TOPIC, requests.online(), new byte[0], REPETITION, answer -> {});
+        }
+        boolean isRefused = now - lacksSinceNanos.orElse(now) >= WARNING_DELAY.toNanos();
+        Optional<Problem> next = pools.stream()
+                .flatMap(each -> each.limit().stream())
+                .findFirst()
+                .map(refusal -> describe(refusal, isRefused));
+        if (!next.map(Problem::severity).equals(problem.map(Problem::severity))) {
+            next.ifPresent(each -> LOG.warn("node={} {}; {}", threads.node(), each.message(), each.remedy()));
+        }
+        problem = next;
+    }
+
+    private Problem describe(String refusal, boolean isRefused) {
+        return new Problem(
+                ProblemCode.CONNECTION_LIMIT,
+                isRefused ? Severity.WARNING : Severity.INFO,
+                threads.node(),
+                "the database is at its limit of connections (" + refusal + "), so "
+                        + (isRefused
+                                ? "the application's pool cannot grow"
+                                : "AWA gives way and borrows from the application's pool"),
+                "raise the limit until it allows each pool, one more connection for each instance, and one to spare, or make the pools smaller; until then work may pause while the pool is exhausted");
+    }
+
+    /** Returns a problem while the database has no connection to spare. Thread-safe. */
+    public Optional<Problem> problem() {
+        return problem;
+    }
+}

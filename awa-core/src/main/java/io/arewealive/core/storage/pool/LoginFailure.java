@@ -1,0 +1,32 @@
+package io.arewealive.core.storage.pool;
+
+import java.sql.SQLException;
+import java.util.Set;
+
+/** Why a database has not accepted a login. */
+enum LoginFailure {
+    /** The server is down or starting. */
+    UNREACHABLE,
+    /** The server, the database or the user has all the connections that it may have. */
+    LIMIT,
+    /** The user or the password is wrong, or may not log in. */
+    AUTHORIZATION,
+    OTHER;
+
+    private static final Set<String> UNREACHABLE_STATES = Set.of("08000", "08001", "08006", "08S01", "57P03");
+    private static final String LIMIT_STATE = "53300";
+
+    /** The limits of MySQL and MariaDB have no SQL state of their own. */
+    private static final Set<Integer> LIMIT_CODES = Set.of(1040, 1203, 1226);
+
+    static LoginFailure of(SQLException e) {
+        String state = String.valueOf(e.getSQLState());
+        if (state.equals(LIMIT_STATE) || LIMIT_CODES.contains(e.getErrorCode())) {
+            return LIMIT;
+        }
+        if (UNREACHABLE_STATES.contains(state)) {
+            return UNREACHABLE;
+        }
+        return state.startsWith("28") ? AUTHORIZATION : OTHER;
+    }
+}
