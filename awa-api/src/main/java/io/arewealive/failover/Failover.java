@@ -212,4 +212,23 @@ public interface Failover {
      * @param stopTimeout applies to the jobs that have none
      */
     default void finishJobs(Duration stopTimeout) {}
+
+    /**
+     * Like {@link #finishJobs(Duration)}, but also waits for the cleanup of runs that were interrupted.
+     *
+     * @param stopTimeout applies to the jobs that have none
+     * @param timeout the time from this call after which it no longer waits for interrupted runs
+     */
+    default void finishJobs(Duration stopTimeout, Duration timeout) {
+        finishJobs(stopTimeout);
+    }
+
+    /**
+     * For frameworks that close the objects of an application before its node: closes each leadership of this node that has a
+     * {@linkplain Leadership#whileLeader task}, and waits until these tasks have ended. The next leader waits for them, too. A node for tests may do
+     * nothing.
+     *
+     * @param stopTimeout applies to the leaderships that have {@linkplain Leadership#setStopTimeout none}; up to one day
+     */
+    default void finishLeaderTasks(Duration stopTimeout) {}
 }

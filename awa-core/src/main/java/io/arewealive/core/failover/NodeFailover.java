@@ -1,5 +1,6 @@
 package io.arewealive.core.failover;
 
+import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.context.ControllerContext;
@@ -49,6 +50,7 @@ import java.util.function.Function;
 
 /** Implements {@code Failover}, and owns the thread that evaluates leaderships, jobs and locks. It starts with the first of these. Thread-safe. */
 public final class NodeFailover implements CurrentFailover, LeadershipController.RuleThread, AutoCloseable {
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
 
@@ -318,7 +320,17 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
 
     @Override
     public void finishJobs(Duration stopTimeout) {
-        jobs.finish(stopTimeout);
+        jobs.finish(stopTimeout, Duration.ZERO);
+    }
+
+    @Override
+    public void finishJobs(Duration stopTimeout, Duration timeout) {
+        jobs.finish(stopTimeout, timeout);
+    }
+
+    @Override
+    public void finishLeaderTasks(Duration stopTimeout) {
+        leaderships.finishTasks(stopTimeout);
     }
 
     /** Begins no further run of a job, and waits for those in progress and for the leaderships with a stop timeout. */
@@ -347,9 +359,13 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
             boolean isLate =
                     hasWaitedForWork && !context.snapshot().get().status().quorum();
             if (!done.await((isLate ? LATE_STOP_TIMEOUT : STOP_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
-                leaderships.reportUnfinished();
+                LOG.info(
+                        "node={} could not withdraw from all leaderships in time; its leases expire by themselves",
+                        threads.node());
                 thread.interrupt();
             }
+            new UnfinishedWork(leaderships.unfinished(), jobs.unfinished(), locks.unfinished())
+                    .report(threads.node(), context);
         } catch (InterruptedException e) {
             thread.interrupt();
             Thread.currentThread().interrupt();

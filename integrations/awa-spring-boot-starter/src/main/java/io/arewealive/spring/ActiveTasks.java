@@ -171,6 +171,11 @@ final class ActiveTasks {
         isReplaced = true;
     }
 
+    /** After {@link #stop}, completes when no {@link LeaderOnly} method needs its leadership any more. */
+    CompletableFuture<?> leaderCallsEnded() {
+        return leaderCalls.close();
+    }
+
     boolean isStopped() {
         return stopped.isDone();
     }
@@ -209,7 +214,7 @@ final class ActiveTasks {
                             + name + " has " + groups.get(name) + "; use one of them");
         }
         Leadership leadership = leadership(name);
-        Duration stopTimeout = limited(shutdownPhase(environment));
+        Duration stopTimeout = phaseTimeout(environment);
         leadership.setStopTimeout(stopTimeout);
         // The task is a reason for handovers, in which the next leader must not call a method beside this one.
         leadership.addListener((isLeader, token) -> {
@@ -261,6 +266,10 @@ final class ActiveTasks {
     /** The last tenth of the phase lets an interrupted run end while the beans still work. */
     static Duration stopTimeout(ConfigurableEnvironment environment) {
         return limited(shutdownPhase(environment).multipliedBy(9).dividedBy(10));
+    }
+
+    static Duration phaseTimeout(ConfigurableEnvironment environment) {
+        return limited(shutdownPhase(environment));
     }
 
     private static Duration shutdownPhase(ConfigurableEnvironment environment) {

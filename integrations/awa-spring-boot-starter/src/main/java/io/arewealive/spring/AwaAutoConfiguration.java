@@ -15,7 +15,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 /**
  * Starts a node from the {@code awa.*} properties, unless the application defines its own {@link Awa} bean, and enables
@@ -50,11 +49,11 @@ public final class AwaAutoConfiguration {
         }
         Awa node = new NodeSetup(environment, dataSources)
                 .start(Launch.current(), customizers.orderedStream().toList(), new ApplicationStart(started));
-        // Only a close ends the jobs that were registered in code: nothing would register them again after a restart.
+        // Only a close ends the work that was registered in code: nothing would register it again after a restart.
         context.addApplicationListener(event -> {
             if (event instanceof ContextClosedEvent && event.getSource().equals(context)) {
-                Runnable finish = () -> node.failover().finishJobs(ActiveTasks.stopTimeout(environment));
-                shutdown.expect(CompletableFuture.runAsync(finish, new SimpleAsyncTaskExecutor("awa-finish-")));
+                shutdown.finish(
+                        node.failover(), ActiveTasks.stopTimeout(environment), ActiveTasks.phaseTimeout(environment));
             }
         });
         return node;

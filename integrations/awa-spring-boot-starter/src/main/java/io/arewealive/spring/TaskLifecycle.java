@@ -127,6 +127,9 @@ final class TaskLifecycle
     public synchronized void stop() {
         running = false;
         waitEnded.countDown();
-        active().map(ActiveTasks::stop).ifPresent(shutdown::expect);
+        active().ifPresent(tasks -> {
+            shutdown.expect(tasks.stop());
+            shutdown.handOverAfter(tasks.leaderCallsEnded());
+        });
     }
 }

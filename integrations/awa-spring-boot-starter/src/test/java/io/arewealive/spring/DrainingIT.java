@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
@@ -16,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -92,6 +95,73 @@ class DrainingIT {
             Applications.awaiting().until(() -> !steps.isEmpty());
         }
         assertEquals(List.of("begun", "finished"), steps);
+    }
+
+    /** The cleanup takes a second, unless the bean is closed before. */
+    private static void workAndCleanUp(Tenants tenants, List<String> steps) throws InterruptedException {
+        try {
+            steps.add("begun");
+            new CountDownLatch(1).await();
+        } finally {
+            steps.add(tenants.closed.await(1, TimeUnit.SECONDS) ? "closed" : "cleaned up");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"task, false", "task, true", "job, false"})
+    void interruptedWorkInCodeEndsBeforeBeansAreClosed(String kind, boolean wasStopped) {
+        List<String> steps = new CopyOnWriteArrayList<>();
+        try (var applications = new Applications()) {
+            var context = applications.start(List.of(Tenants.class), "awa.first=true", "awa.lease=1m");
+            context.getBeanFactory().registerDependentBean("awa", context.getBeanNamesForType(Tenants.class)[0]);
+            Tenants tenants = context.getBean(Tenants.class);
+            Awa node = context.getBean(Awa.class);
+            if (kind.equals("task")) {
+                node.leadership("export").whileLeader(token -> workAndCleanUp(tenants, steps));
+            } else {
+                JobOptions options = JobOptions.DEFAULT.withStopTimeout(Duration.ofMillis(100));
+                node.schedule(
+                        "export",
+                        Schedule.every(Duration.ofSeconds(1)),
+                        options,
+                        run -> workAndCleanUp(tenants, steps));
+            }
+            Applications.awaiting().until(() -> !steps.isEmpty());
+            if (wasStopped) {
+                context.stop();
+            }
+        }
+        assertEquals(List.of("begun", "cleaned up"), steps);
+    }
+
+    @Test
+    void leadershipInCodeIsKeptForRunningCallAndForWorkWithoutTask() throws InterruptedException {
+        try (var applications = new Applications()) {
+            var context = applications.start(List.of(Poller.class), "awa.first=true", "awa.lease=1m");
+            Awa node = context.getBean(Awa.class);
+            Leadership polled = node.leadership("polled");
+            Leadership shared = node.leadership("application");
+            var leadsAtEnd = new CompletableFuture<Boolean>();
+            shared.whileLeader(token -> {
+                try {
+                    new CountDownLatch(1).await();
+                } finally {
+                    leadsAtEnd.complete(polled.isLeader());
+                }
+            });
+            Applications.awaiting().until(() -> polled.isLeader() && shared.isLeader());
+            ShutdownWait wait = context.getBean(ShutdownWait.class);
+            var closing = new Thread(context::close);
+
+            context.getBean(Poller.class).poll(() -> {
+                closing.start();
+                Applications.awaiting().until(() -> !wait.isRunning());
+                Applications.awaiting().during(Duration.ofMillis(300)).until(shared::isLeader);
+            });
+
+            closing.join(Duration.ofMinutes(1).toMillis());
+            assertTrue(leadsAtEnd.getNow(false));
+        }
     }
 
     static class Poller {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Creates all threads of one node and handles their failures.
@@ -248,6 +249,14 @@ public final class Threads implements AutoCloseable {
     /** Clears an interruption that code of the application has left on the calling thread, and that would end its next wait. */
     public static void clearInterrupt() {
         boolean unused = Thread.interrupted();
+    }
+
+    /** Returns whether a shutdown would wait for a thread in vain: it is the calling one, or has called {@code System.exit}. */
+    public static boolean isWaitingForShutdown(Thread thread) {
+        return thread.equals(Thread.currentThread())
+                || Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
+                                && frame.getMethodName().equals("exit"));
     }
 
     /** Waits a limited time for a thread to end, unless it is the calling thread. */

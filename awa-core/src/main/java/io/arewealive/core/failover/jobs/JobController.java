@@ -22,8 +22,10 @@ import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -198,11 +200,17 @@ public final class JobController {
         }
     }
 
-    /** Begins no further run, and waits for those in progress, each up to its stop timeout or else the given one. */
-    public void finish(Duration stopTimeout) {
+    /**
+     * Begins no further run, and waits for those in progress, each up to its stop timeout or else the given one.
+     *
+     * @param timeout the time from this call for which it waits for interrupted runs
+     */
+    public void finish(Duration stopTimeout, Duration timeout) {
+        long untilNanos = threads.nowNanos() + TimeUnit.NANOSECONDS.convert(timeout);
         withdrawAll(stopTimeout);
         try {
             runs.awaitRuns(stopTimeout);
+            runs.awaitCleanup(untilNanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -212,6 +220,11 @@ public final class JobController {
     public void abort() {
         withdrawAll(JobOptions.DEFAULT_STOP_TIMEOUT);
         runs.interruptAll();
+    }
+
+    /** Returns the jobs whose runs continue although they were interrupted. */
+    public List<String> unfinished() {
+        return runs.unfinished();
     }
 
     private synchronized void withdrawAll(Duration stopTimeout) {

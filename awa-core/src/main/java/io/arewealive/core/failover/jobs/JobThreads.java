@@ -34,6 +34,9 @@ final class JobThreads {
     /** The runs that have neither ended nor been interrupted. */
     private final Map<String, Running> running = new HashMap<>();
 
+    /** The threads of the runs that were interrupted, and have not ended. */
+    private final Map<String, Thread> interrupted = new HashMap<>();
+
     /** One registration of a job. */
     static final class Task {
         private final JobTask work;
@@ -96,7 +99,10 @@ final class JobThreads {
     }
 
     synchronized void interrupt(String name) {
-        Optional.ofNullable(running.remove(name)).map(run -> run.thread).ifPresent(Thread::interrupt);
+        Optional.ofNullable(running.remove(name)).map(run -> run.thread).ifPresent(thread -> {
+            interrupted.put(name, thread);
+            thread.interrupt();
+        });
         notifyAll();
     }
 
@@ -156,22 +162,47 @@ final class JobThreads {
 
     private synchronized void end(String name, Optional<String> thrown) {
         running.remove(name);
+        interrupted.remove(name);
         ended.accept(name, thrown);
         notifyAll();
     }
 
-    /** Waits until each run has ended or has been interrupted, except for one that is the caller. */
+    /** Waits until each run has ended or has been interrupted, except for one that has caused the shutdown. */
     synchronized void awaitRuns(Duration defaultTimeout) throws InterruptedException {
         long startNanos = threads.nowNanos();
         for (Map.Entry<String, Running> each : Map.copyOf(running).entrySet()) {
             Running run = each.getValue();
             Duration timeout = run.task.stopTimeout.orElse(defaultTimeout);
             long untilNanos = startNanos + timeout.plus(INTERRUPTION_MARGIN).toNanos();
-            while (running.containsKey(each.getKey())
-                    && !Thread.currentThread().equals(run.thread)
-                    && untilNanos - threads.nowNanos() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, untilNanos - threads.nowNanos());
+            Thread thread = run.thread;
+            if (thread == null || !Threads.isWaitingForShutdown(thread)) {
+                awaitRemoval(running, each.getKey(), untilNanos);
             }
         }
+    }
+
+    /** Waits until the interrupted runs have ended. */
+    synchronized void awaitCleanup(long untilNanos) throws InterruptedException {
+        for (Map.Entry<String, Thread> each : Map.copyOf(interrupted).entrySet()) {
+            if (!Threads.isWaitingForShutdown(each.getValue())) {
+                awaitRemoval(interrupted, each.getKey(), untilNanos);
+            }
+        }
+    }
+
+    private synchronized void awaitRemoval(Map<String, ?> runs, String name, long untilNanos)
+            throws InterruptedException {
+        while (runs.containsKey(name) && untilNanos - threads.nowNanos() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, untilNanos - threads.nowNanos());
+        }
+    }
+
+    /** Returns the jobs whose runs were interrupted and have not ended, except for one that has caused the shutdown. */
+    synchronized List<String> unfinished() {
+        return interrupted.entrySet().stream()
+                .filter(each -> !Threads.isWaitingForShutdown(each.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 }

@@ -63,6 +63,11 @@ final class LeaderTaskRun implements StoppableListener {
         }
     }
 
+    /** Returns whether the task has caused the shutdown, and so cannot end before it. */
+    boolean isWaitingForShutdown() {
+        return running.filter(Threads::isWaitingForShutdown).isPresent();
+    }
+
     private void await(Thread thread) {
         try {
             thread.join(STOP_TIMEOUT.toMillis());

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Connects the leaderships and hooks of the application with the {@link LeadershipRules}, and executes their decisions. Thread-safe. */
 public final class LeadershipController {
@@ -382,7 +383,19 @@ public final class LeadershipController {
 
     /** Closes the leaderships with a stop timeout, and waits for their tasks after the action, so that both take their time together. */
     public void finishAround(Runnable action) {
-        List<Participation> stopping = List.copyOf(awaited);
+        finish(List.copyOf(awaited), action);
+    }
+
+    /** Closes the leaderships that have a task, and waits for these tasks. */
+    public void finishTasks(Duration stopTimeout) {
+        finish(
+                participations.values().stream()
+                        .filter(part -> part.prepareEndOfTasks(stopTimeout))
+                        .toList(),
+                () -> {});
+    }
+
+    private static void finish(List<Participation> stopping, Runnable action) {
         stopping.forEach(Participation::close);
         action.run();
         try {
@@ -410,15 +423,13 @@ public final class LeadershipController {
         closed.forEach(Participation::interruptListener);
     }
 
-    public void reportUnfinished() {
-        LOG.info(
-                "node={} could not withdraw from all leaderships in time; its leases expire by themselves",
-                threads.node());
-        closed.stream()
-                .filter(Participation::isStopping)
-                .forEach(part -> LOG.warn(
-                        "node={} closes while a task or listener of {} is still running; another node may start the same task when the lease has expired",
-                        threads.node(),
-                        part.name()));
+    /** Returns the leaderships of a closing node whose tasks or listeners have not ended, except for one that has caused the shutdown. */
+    public List<String> unfinished() {
+        return Stream.concat(closed.stream(), awaited.stream())
+                .filter(part -> part.isStopping() && !part.isWaitingForShutdown())
+                .map(Participation::name)
+                .distinct()
+                .sorted()
+                .toList();
     }
 }

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -338,6 +339,25 @@ public final class Participation implements Leadership {
         }
     }
 
+    /** Gives a leadership with a task this stop timeout, unless it has one. Returns whether it has a task. */
+    synchronized boolean prepareEndOfTasks(Duration time) {
+        boolean hasTask = tasks().findAny().isPresent();
+        if (hasTask && stopTimeout.isEmpty()) {
+            setStopTimeout(time);
+        }
+        return hasTask;
+    }
+
+    synchronized boolean isWaitingForShutdown() {
+        return tasks().anyMatch(LeaderTaskRun::isWaitingForShutdown);
+    }
+
+    private Stream<LeaderTaskRun> tasks() {
+        return listeners.keySet().stream()
+                .filter(LeaderTaskRun.class::isInstance)
+                .map(LeaderTaskRun.class::cast);
+    }
+
     /** Returns whether this is closed, and its tasks and listeners have ended. */
     synchronized boolean hasEnded() {
         return closed && currentToken == 0 && endingToken == 0;
@@ -346,7 +366,7 @@ public final class Participation implements Leadership {
     /** Waits until that is so, up to the stop timeout from when this was closed. */
     synchronized void awaitEnd() throws InterruptedException {
         long untilNanos = closedNanos + stopTimeout.orElse(Duration.ZERO).toNanos();
-        while (!hasEnded() && untilNanos - nanos.getAsLong() > 0) {
+        while (!hasEnded() && !isWaitingForShutdown() && untilNanos - nanos.getAsLong() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, untilNanos - nanos.getAsLong());
         }
     }

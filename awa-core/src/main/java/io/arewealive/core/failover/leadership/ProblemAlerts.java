@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Publishes one event for each problem that only this node knows. A node without a quorum does so later, even if the problem is over. Thread-safe. */
 public final class ProblemAlerts {
@@ -58,11 +59,15 @@ public final class ProblemAlerts {
                 node,
                 problem.subject() + " on " + node + ": " + problem.message(),
                 Map.of("problem", problem.message()));
-        context.store()
-                .submit(new Change(List.of(NO_CHANGE), List.of(event)).firstTransaction(), WRITE_TIMEOUT, outcome -> {
-                    if (!outcome.isDone() && !(outcome instanceof Outcome.Refused)) {
-                        keep(problem);
-                    }
-                });
+        publish(context, event, outcome -> {
+            if (!outcome.isDone() && !(outcome instanceof Outcome.Refused)) {
+                keep(problem);
+            }
+        });
+    }
+
+    /** Publishes one event, and returns immediately. */
+    public static void publish(ControllerContext context, ClusterEventDraft event, Consumer<Outcome> then) {
+        context.store().submit(new Change(List.of(NO_CHANGE), List.of(event)).firstTransaction(), WRITE_TIMEOUT, then);
     }
 }

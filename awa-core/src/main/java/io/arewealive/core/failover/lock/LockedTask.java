@@ -8,6 +8,7 @@ import io.arewealive.core.failover.rules.RenewedLease;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A task under a lock, which the thread of the controller renews meanwhile. Thread-safe. */
 public final class LockedTask {
@@ -76,6 +77,11 @@ public final class LockedTask {
         if (lease.isGone()) {
             interrupt();
         }
+    }
+
+    /** Returns the name of the lock while the task runs, unless it has caused the shutdown of its node. */
+    synchronized Optional<String> unfinished() {
+        return Optional.of(name).filter(any -> !hasEnded && !Threads.isWaitingForShutdown(caller));
     }
 
     synchronized void interrupt() {

@@ -5,6 +5,7 @@ import io.arewealive.core.failover.context.LeaseLosses;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.part.Registration;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -94,6 +95,14 @@ public final class NodeLocks {
     /** Returns whether a closing node has nothing left to wait for. */
     public boolean isDone() {
         return tasks.isEmpty() && pendingWrites.get() == 0 && (releases.isEmpty() || !context.hasQuorum());
+    }
+
+    /** Returns the locks of {@code tryRun} whose tasks have not ended. */
+    public List<String> unfinished() {
+        return tasks.stream()
+                .flatMap(task -> task.unfinished().stream())
+                .sorted()
+                .toList();
     }
 
     public void endClose() {
