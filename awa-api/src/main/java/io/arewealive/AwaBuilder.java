@@ -174,7 +174,7 @@ public final class AwaBuilder {
 
     /**
      * Adds a settings file, and {@code cluster.properties} in the same directory if it exists. Settings given to this builder override
-     * both. Requires {@code org.apache.commons:commons-configuration2} on the class path.
+     * both.
      */
     public AwaBuilder config(Path file) {
         return set("awa.config", file.toString());

@@ -9,16 +9,20 @@ import java.io.File;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** A service that uses no settings files does not need the library that reads them. */
+/** A service needs no further library for a configuration file. */
 class NoLibraryForFilesTest {
 
     @Test
-    void startsWithoutConfigurationLibraryWhenNoFileIsGiven() throws Exception {
+    void readsFileWithoutConfigurationLibrary(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("awa.properties"), "# peers\r\nawa.join = a:7800, \\\r\n  b:none\r\n");
         try (var service = new URLClassLoader(classPath(), ClassLoader.getPlatformClassLoader())) {
             assertThrows(
                     ClassNotFoundException.class,
@@ -26,7 +30,7 @@ class NoLibraryForFilesTest {
             Class<?> builders = service.loadClass("io.arewealive.AwaBuilder");
             Object builder =
                     service.loadClass("io.arewealive.Awa").getMethod("builder").invoke(null);
-            builders.getMethod("set", String.class, String.class).invoke(builder, "awa.join", "a:7800, b:none");
+            builders.getMethod("config", Path.class).invoke(builder, file);
 
             var refused = assertThrows(
                     InvocationTargetException.class,
@@ -36,6 +40,7 @@ class NoLibraryForFilesTest {
             assertEquals(
                     "io.arewealive.config.ConfigException", cause.getClass().getName(), cause::toString);
             assertTrue(cause.getMessage().contains("b:none"), cause::getMessage);
+            assertTrue(cause.getMessage().contains("awa.properties:2"), cause::getMessage);
         }
     }
 

@@ -7,12 +7,11 @@ import io.arewealive.core.settings.keys.Keys;
 import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.core.settings.types.UsualForms;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,15 +21,13 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.commons.configuration2.PropertiesConfiguration;
-import org.apache.commons.configuration2.ex.ConfigurationException;
-import org.apache.commons.configuration2.ex.ConfigurationRuntimeException;
 
 /** A {@code .properties} file in UTF-8, which records the line of each key. */
 final class PropertiesFile {
 
     private static final int MAX_BYTES = 1 << 20;
     private static final String WHOLE_FILE = "file";
+    private static final List<String> INCLUDES = List.of("include", "includeoptional");
 
     /** Settings whose relative paths start from the directory of the file that contains them. */
     private static final Set<String> PATHS = Set.of(Keys.KEYSTORE.name(), ExtensionKeys.JMX_TRUST.name());
@@ -68,17 +65,13 @@ final class PropertiesFile {
 
     private Optional<SettingsLayer> parse(String text) {
         var lines = new LineNumbers();
-        var configuration = new PropertiesConfiguration();
-        configuration.setIncludesAllowed(false);
-        configuration.setIOFactory(new PropertiesConfiguration.DefaultIOFactory() {
-            @Override
-            public PropertiesConfiguration.PropertiesReader createPropertiesReader(Reader in) {
-                return new LineNumberingReader(in, lines);
-            }
-        });
+        Map<String, List<String>> values = new LinkedHashMap<>();
         try {
-            configuration.read(new StringReader(text));
-        } catch (ConfigurationException | ConfigurationRuntimeException | IOException e) {
+            PropertySyntax.available().parse(text, (key, value, line) -> {
+                lines.add(key, line);
+                values.computeIfAbsent(key, any -> new ArrayList<>()).add(value);
+            });
+        } catch (IOException e) {
             return unreadable(
                     "cannot be parsed after line " + lines.last()
                             + ": a backslash starts \\n, \\t, \\\\ or \\u with four hexadecimal digits; write a literal backslash twice");
@@ -86,11 +79,10 @@ final class PropertiesFile {
         rejectIncludes(lines);
         Map<String, List<String>> texts = new TreeMap<>();
         Map<String, String> places = new TreeMap<>();
-        configuration.getKeys().forEachRemaining(written -> {
-            Object said = configuration.getProperty(written);
-            List<?> all = said instanceof List<?> repeated ? repeated : List.of(String.valueOf(said));
+        values.keySet().removeAll(INCLUDES);
+        values.forEach((written, all) -> {
             for (int i = 0; i < all.size(); i++) {
-                Line line = Line.of(written, String.valueOf(all.get(i)));
+                Line line = Line.of(written, all.get(i));
                 String place = lines.suffix(written, i);
                 if (!line.key().equals(written) && lines.has(line.key())) {
                     problems.warn(
@@ -152,7 +144,7 @@ final class PropertiesFile {
     }
 
     private void rejectIncludes(LineNumbers lines) {
-        for (String key : List.of("include", "includeoptional")) {
+        for (String key : INCLUDES) {
             if (lines.has(key)) {
                 problems.error(
                         key,
@@ -200,41 +192,6 @@ final class PropertiesFile {
             return byKey.getOrDefault(key, List.of()).stream()
                     .map(line -> ":" + line)
                     .collect(Collectors.joining(" and "));
-        }
-    }
-
-    /** Records the line on which each key begins. */
-    private static final class LineNumberingReader extends PropertiesConfiguration.PropertiesReader {
-
-        private final LineNumbers lines;
-        private int first;
-
-        LineNumberingReader(Reader in, LineNumbers lines) {
-            super(in);
-            this.lines = lines;
-        }
-
-        @Override
-        public String readLine() throws IOException {
-            String line = super.readLine();
-            if (line != null && first == 0 && !line.isBlank() && !isComment(line.trim())) {
-                first = getLineNumber();
-            }
-            return line;
-        }
-
-        @Override
-        public boolean nextProperty() throws IOException {
-            first = 0;
-            boolean found = super.nextProperty();
-            if (found) {
-                lines.add(getPropertyName(), first);
-            }
-            return found;
-        }
-
-        private static boolean isComment(String line) {
-            return line.startsWith("#") || line.startsWith("!");
         }
     }
 }

@@ -163,18 +163,8 @@ public final class SettingsLayers {
         return read;
     }
 
-    /** Reads a file. The library for this is optional for services that do not use a configuration file. */
     private Optional<SettingsLayer> read(Path path, String shownAs) {
-        try {
-            return new PropertiesFile(path, shownAs, problems).read();
-        } catch (LinkageError e) {
-            problems.error(
-                    "file",
-                    shownAs,
-                    "cannot be read: the class path lacks the library that reads configuration files (" + e
-                            + "); add org.apache.commons:commons-configuration2");
-            return Optional.empty();
-        }
+        return new PropertiesFile(path, shownAs, problems).read();
     }
 
     /**
