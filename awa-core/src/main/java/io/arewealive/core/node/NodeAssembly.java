@@ -414,10 +414,13 @@ final class NodeAssembly {
                 snapshots,
                 active.requests(),
                 new CoreSettings(active.settings(), active.commands().by(LeadershipController.author(name)))));
+        var ignored = new IgnoredSettings(config, active.resources().leases());
         var idleLog = new IdleLog(running.published().status()::status);
         onSnapshot = () -> {
             controllers.snapshotChanged();
             controllers.isolated("the comparison of settings", adoption::snapshotChanged);
+            controllers.isolated(
+                    "the warning of ignored settings", () -> ignored.update(snapshots.latest(), threads.nowNanos()));
             controllers.isolated("the check of the pool", active.limit()::update);
             boolean canWork =
                     snapshots.latest().joined() && snapshots.latest().status().quorum();

@@ -1,6 +1,7 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.base.values.Units;
+import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.records.RecordFields;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.core.settings.AwaConfig;
@@ -16,7 +17,8 @@ import java.util.stream.Collectors;
 /**
  * The cluster-wide settings in the configuration of an instance, or of all instances.
  *
- * @param hasDatabase whether they use a discovery table. Otherwise the only value is the {@linkplain LeaseTimes lease}
+ * @param hasDatabase whether they use a discovery table. Otherwise the values are only the {@linkplain LeaseTimes lease} and the minimum
+ *     of instances, which stops no work: any other could be a forgotten line, and a shorter timeout could get hosts fenced
  */
 record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
 
@@ -35,11 +37,22 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
     }
 
     static ReleaseValues of(AwaConfig own) {
-        return own.start().discovery().database()
-                ? new ReleaseValues(true, ClusterSettings.explicit(own))
-                : new ReleaseValues(
-                        false,
-                        Map.of(LeaseTimes.KEY, Units.format(LeaseTimes.of(own).lease())));
+        Map<String, String> values = ClusterSettings.explicit(own);
+        boolean hasDatabase = own.start().discovery().database();
+        if (!hasDatabase) {
+            values.keySet().retainAll(Set.of(ReplicatedSettings.MIN_INSTANCES));
+            values.put(LeaseTimes.KEY, Units.format(LeaseTimes.of(own).lease()));
+        }
+        return new ReleaseValues(hasDatabase, values);
+    }
+
+    /** Returns the values that a release can change at any time. Without a database, the lease is compared only once. */
+    ReleaseValues changeable() {
+        Map<String, String> changeable = new TreeMap<>(values);
+        if (!hasDatabase) {
+            changeable.remove(LeaseTimes.KEY);
+        }
+        return new ReleaseValues(hasDatabase, changeable);
     }
 
     private static Map<String, String> texts(RecordFields fields) {

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * Applies the cluster-wide settings that a release of the application has changed, once all instances have them. A cluster in a database outlives
- * all releases, so its first one would otherwise decide for ever.
+ * all releases, so its first one would otherwise decide for ever. Other clusters adopt only {@linkplain ReleaseValues two settings}.
  *
  * <p>While the configuration of the Raft leader differs from {@link ReleaseValues#AGREED}, it asks all nodes for theirs whenever the nodes change.
  * It stores the settings first and the agreed values last, so that another leader can complete an adoption.
@@ -54,6 +54,7 @@ final class SettingsAdoption implements AutoCloseable {
     private final Threads threads;
     private final AwaConfig config;
     private final ReleaseValues own;
+    private final boolean hasChangeable;
     private final LeaseTimes leases;
     private final SnapshotHolder snapshots;
     private final Requests requests;
@@ -76,6 +77,7 @@ final class SettingsAdoption implements AutoCloseable {
         this.threads = threads;
         this.config = config;
         this.own = ReleaseValues.of(config);
+        this.hasChangeable = !own.changeable().values().isEmpty();
         this.leases = leases;
         this.snapshots = snapshots;
         this.requests = requests;
@@ -111,9 +113,10 @@ final class SettingsAdoption implements AutoCloseable {
     private boolean isResponsible(NodeSnapshot snapshot) {
         ClusterStatus status = snapshot.status();
         boolean isUndecided = leases.isUndecided(snapshot);
+        boolean isLeader = status.leader().equals(Optional.of(status.viewer()));
         return snapshot.joined()
                 && status.quorum()
-                && (own.hasDatabase() ? status.leader().equals(Optional.of(status.viewer())) : isUndecided);
+                && (own.hasDatabase() ? isLeader : isUndecided || (isLeader && hasChangeable));
     }
 
     /** A row that an operator has added for a future node has no configuration. */
@@ -144,8 +147,10 @@ final class SettingsAdoption implements AutoCloseable {
     private boolean compare(List<NodeStatus> nodes) throws InterruptedException {
         Optional<KvEntry> entry = agreedEntry();
         Optional<ReleaseValues> former = entry.flatMap(each -> ReleaseValues.AGREED.find("", each.value()))
-                .filter(ReleaseValues::hasDatabase);
-        if (own.hasDatabase() ? former.filter(own::isPartOf).isPresent() : entry.isPresent()) {
+                .filter(each -> each.hasDatabase() == own.hasDatabase());
+        ReleaseValues stated = entry.isPresent() ? own.changeable() : own;
+        boolean isOfDatabase = !own.hasDatabase() && entry.isPresent() && former.isEmpty();
+        if (isOfDatabase || former.filter(stated::isPartOf).isPresent()) {
             settledRevision = revision(entry);
             return true;
         }
@@ -156,12 +161,15 @@ final class SettingsAdoption implements AutoCloseable {
         answers.removeIf(each -> own.hasDatabase() && !each.hasDatabase());
         ReleaseValues before = former.orElseGet(
                 () -> ReleaseValues.assumed(answers, snapshots.latest().settings()));
-        ReleaseValues agreed = own.agreedWith(answers, before);
+        ReleaseValues agreed = stated.agreedWith(answers, before);
         if (former.equals(Optional.of(agreed))) {
             return true;
         }
-        boolean adopts = own.hasDatabase() || leases.usesOwnLease(snapshots.latest());
-        if (adopts && !adopt(agreed.changedSince(before))) {
+        Set<String> changed = new TreeSet<>(agreed.changedSince(before));
+        if (!own.hasDatabase() && !leases.usesOwnLease(snapshots.latest())) {
+            changed.remove(LeaseTimes.KEY);
+        }
+        if (!adopt(changed)) {
             return false;
         }
         var write = new Command.Write(ReleaseValues.AGREED.writeAt(revision(entry), "", agreed));
@@ -211,8 +219,9 @@ final class SettingsAdoption implements AutoCloseable {
         Map<String, String> stored = snapshots.latest().settings();
         Set<String> different = ClusterSettings.overridden(config, stored).keySet();
         return Stream.concat(Stream.of(LeaseTimes.KEY, "awa.profile").filter(open::contains), open.stream())
+                .filter(key -> !refusals.containsKey(key))
                 .filter(key ->
-                        !refusals.containsKey(key) && (own.hasDatabase() ? different.contains(key) : stored.isEmpty()))
+                        own.hasDatabase() || !key.equals(LeaseTimes.KEY) ? different.contains(key) : stored.isEmpty())
                 .findFirst();
     }
 

@@ -107,6 +107,58 @@ class ReleaseSettingsIT {
         }
     }
 
+    @Test
+    void clusterWithoutDatabaseAdoptsOnlyTheMinimumOfInstancesAndWarnsOfTheRest(@TempDir Path directory) {
+        int port = Ports.free();
+        try (var cluster = new TestCluster(directory, Transport.TCP)
+                        .withLongLease()
+                        .startAll(port, "a");
+                var ofProfile = new LogLines("apply it with: awa config set awa.profile fast");
+                var ofMinimum = new LogLines("apply it with: awa config set awa.min-instances 2")) {
+            cluster.start("b", Ports.free(), false, port);
+            cluster.awaitConverged("a", "b");
+            cluster.with("awa.min-instances", "2").with("awa.profile", "fast");
+            Awa first = restart(cluster, port, "a");
+            awaiting().until(() -> ofProfile.count() == 1 && ofMinimum.count() == 1);
+            assertEquals("0", shown(first, "awa.min-instances"));
+
+            Awa second = restart(cluster, port, "b");
+            awaiting().until(() -> shown(second, "awa.min-instances").equals("2"));
+            awaitAgreed(second, "min-instances");
+            assertEquals("default", shown(second, "awa.profile"));
+
+            set(second, "awa.min-instances", "1");
+            Awa unchanged = restart(cluster, port, "a");
+            awaiting().until(() -> ofProfile.count() >= 3 && ofMinimum.count() >= 3);
+            assertEquals("1", shown(unchanged, "awa.min-instances"), "an unchanged value does not undo the operator");
+
+            cluster.with("awa.min-instances", "3");
+            restart(cluster, port, "a");
+            Awa last = restart(cluster, port, "b");
+            awaiting().until(() -> shown(last, "awa.min-instances").equals("3"));
+        }
+    }
+
+    @Test
+    void minimumOfInstancesDoesNotEndTheLeaseThatAllNodesUse(@TempDir Path directory) {
+        int port = Ports.free();
+        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(port, "a")) {
+            Awa awa = restart(cluster.with("awa.lease", "15s").with("awa.min-instances", "2"), port, "a");
+            awa.leadership("import");
+
+            awaiting().until(() -> shown(awa, "awa.min-instances").equals("2"));
+            awaitLease(awa, 15);
+        }
+    }
+
+    private static Awa restart(TestCluster cluster, int port, String name) {
+        int own = cluster.seen(name, name).port();
+        cluster.node(name).close();
+        Awa restarted = cluster.start(name, own, own == port, port);
+        cluster.awaitConverged(name);
+        return restarted;
+    }
+
     /** Waits until the status shows this lease, and the only leadership has it. */
     private static void awaitLease(Awa awa, int seconds) {
         awaiting().untilAsserted(() -> {
