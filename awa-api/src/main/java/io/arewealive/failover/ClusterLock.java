@@ -17,7 +17,7 @@ public interface ClusterLock extends AutoCloseable {
     /**
      * Postpones the expiry of the lock. The fencing token stays the same, and a lock is never shortened. Waits up to 5 s for the cluster.
      *
-     * @param atMost when the lock expires, counted from now; 1 s to 24 h. On this node it counts as held for 10 % less
+     * @param atMost when the lock expires, counted from now; 1 s to 100 years. On this node it counts as held for 10 % less
      * @return false if the lock is no longer held, or if the cluster did not confirm the extension; {@link #isHeld} then reports whether
      *     the previous time still applies
      */

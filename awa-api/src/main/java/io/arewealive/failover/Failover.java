@@ -136,7 +136,7 @@ public interface Failover {
      * <p>The thread is interrupted if this node is closed, or if no renewal was confirmed for nine tenths of {@code atMost}, for example
      * without a quorum. A task that continues then, or whose process was suspended, may run beside the next holder of the lock.
      *
-     * @param atMost how long the name stays locked if this node ends, hangs or is disconnected during the task; 1 s to 24 h
+     * @param atMost how long the name stays locked if this node ends, hangs or is disconnected during the task; 1 s to 100 years
      * @return false if the task was not run because the lock was not available; see {@link #tryLock}
      * @throws InterruptedException if the lock was lost during the task, even if the task has returned normally
      * @throws Exception the exception of the task
@@ -165,7 +165,7 @@ public interface Failover {
      * Acquires a cluster-wide lock if it is free. The lock expires unless it is closed earlier. Restarts of nodes do not postpone that
      * while their clocks agree; otherwise it may expire late.
      *
-     * @param atMost when the lock expires; 1 s to 24 h. On this node it counts as held for 10 % less, to allow for clock drift
+     * @param atMost when the lock expires; 1 s to 100 years. On this node it counts as held for 10 % less, to allow for clock drift
      * @return empty if another caller holds the lock, or if the cluster could not decide, for example without a quorum; a warning in the
      *     log then gives the reason. {@link #attemptLock} distinguishes the two
      */

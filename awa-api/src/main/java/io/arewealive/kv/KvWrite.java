@@ -40,8 +40,11 @@ public sealed interface KvWrite {
     @Deprecated
     Duration SHORTEST_LEASE = MIN_LEASE;
 
-    /** The maximum time to live of a lease. */
+    /** The maximum time to live of a lease that every version of AWA grants. */
     Duration MAX_LEASE = Duration.ofHours(24);
+
+    /** The maximum time to live of a lease or lock, 100 years. One above {@link #MAX_LEASE} is refused until all nodes support it. */
+    Duration MAX_LONG_LEASE = Duration.ofDays(36_525);
 
     /** @deprecated Use {@link #MAX_LEASE}. */
     @Deprecated
@@ -111,10 +114,10 @@ public sealed interface KvWrite {
      */
     record Grant(Duration timeToLive) implements KvWrite {
         public Grant {
-            if (timeToLive.compareTo(MIN_LEASE) < 0 || timeToLive.compareTo(MAX_LEASE) > 0) {
+            if (timeToLive.compareTo(MIN_LEASE) < 0 || timeToLive.compareTo(MAX_LONG_LEASE) > 0) {
                 throw new IllegalArgumentException(
                         "a lease of " + timeToLive.toString().substring(2).toLowerCase(Locale.ROOT)
-                                + " must lie between 1 s and 24 h");
+                                + " must lie between 1 s and 100 years");
             }
         }
     }

@@ -182,7 +182,7 @@ class KeyValueBeanTest {
         assertTrue(errorOf("get", "k", "local", 600_001L).contains("timeoutMillis"));
         assertTrue(errorOf("changes", "", 0L, 0, 10_001L).contains("waitMillis 10001"));
         assertTrue(errorOf("changes", "", -1L, 0, 0L).contains("revision -1"));
-        assertTrue(errorOf("grantLease", 10L).contains("must lie between 1 s and 24 h"));
+        assertTrue(errorOf("grantLease", 10L).contains("must lie between 1 s and 100 years"));
         assertTrue(errorOf("setBytes", "k", "text").contains("value must be a [B"));
     }
 

@@ -201,7 +201,7 @@ class KvCommandsTest {
                 "lease",
                 "lease grant",
                 "lease grant 1ms",
-                "lease grant 25h",
+                "lease grant 40000d",
                 "lease grant soon",
                 "lease renew 0",
                 "lease revoke x"

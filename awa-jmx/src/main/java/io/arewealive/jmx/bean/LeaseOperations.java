@@ -29,7 +29,7 @@ final class LeaseOperations {
                                         "milliseconds",
                                         "How long the lease lasts unless it is renewed, "
                                                 + KvWrite.MIN_LEASE.toMillis() + " to "
-                                                + KvWrite.MAX_LEASE.toMillis() + "."),
+                                                + KvWrite.MAX_LONG_LEASE.toMillis() + "."),
                                 arguments -> new KvWrite.Grant(Duration.ofMillis(arguments.number(TIME_TO_LIVE)))),
                         operations(
                                 cluster,

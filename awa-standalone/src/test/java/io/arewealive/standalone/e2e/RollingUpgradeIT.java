@@ -108,6 +108,7 @@ class RollingUpgradeIT {
                 next.stop();
                 next.start().awaitServing();
                 awaitAllOnline();
+                assertLongLeaseNeedsAllNodes(next);
             }
             write(WRITES_BETWEEN);
 
@@ -120,6 +121,16 @@ class RollingUpgradeIT {
         } finally {
             boxes.forEach(Box::close);
         }
+    }
+
+    private void assertLongLeaseNeedsAllNodes(Box upgraded) {
+        if (upgraded.equals(boxes.get(NODES - 1))) {
+            await().atMost(Box.LONGEST).untilAsserted(() -> assertDone(upgraded.awa("kv", "lease", "grant", "25h")));
+            return;
+        }
+        Box.Result result = await().atMost(Box.LONGEST)
+                .until(() -> upgraded.awa("kv", "lease", "grant", "25h"), each -> !RETRYABLE.contains(each.code()));
+        assertTrue(result.err().contains("runs an older version of AWA"), result::toString);
     }
 
     /** Writes with commands of the current and of the earlier release in turn, to each server in turn. */

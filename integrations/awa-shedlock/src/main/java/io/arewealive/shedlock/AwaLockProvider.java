@@ -10,7 +10,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * Provides ShedLock with the locks of the AWA cluster that the service belongs to. Thread-safe.
  *
  * <p>A name that {@link Failover#isName} rejects is shortened and gets a hash. A {@code lockAtMostFor} below 1 s counts as 1 s; more than
- * 24 h causes an {@link IllegalArgumentException}. Without a quorum no lock is granted, and a warning is logged.
+ * 100 years causes an {@link IllegalArgumentException}. Without a quorum no lock is granted, and a warning is logged. The same applies to a lock
+ * of more than 24 h while a node runs a version that does not support it.
  *
  * @param failover the result of {@code awa.failover()}
  */

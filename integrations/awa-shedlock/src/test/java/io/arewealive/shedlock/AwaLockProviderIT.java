@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.failover.ClusterLock;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.testkit.Ports;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,6 +84,30 @@ class AwaLockProviderIT extends AbstractLockProviderIntegrationTest {
         assertLocked("extended");
         extended.unlock();
         assertUnlocked("extended");
+    }
+
+    @Test
+    void lockOfMoreThanADayIsNeverShortened() {
+        Duration century = KvWrite.MAX_LONG_LEASE;
+        var configuration = new LockConfiguration(Instant.now(), "monthly", Duration.ofDays(27), Duration.ZERO);
+
+        SimpleLock extended = getLockProvider()
+                .lock(configuration)
+                .orElseThrow()
+                .extend(century, Duration.ofDays(20))
+                .orElseThrow();
+        awaitLeaseOf(century);
+        assertLocked("monthly");
+        extended.unlock();
+
+        awaitLeaseOf(Duration.ofDays(20));
+        assertLocked("monthly");
+    }
+
+    private static void awaitLeaseOf(Duration time) {
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> awa.keyValue().leases().stream()
+                        .anyMatch(lease -> lease.timeToLive().minus(time).abs().toMinutes() < 2));
     }
 
     @Test

@@ -52,8 +52,11 @@ public final class Protocol {
     /** From this version on, a new log in the database is compressed. */
     public static final int COMPRESSED_LOG = 14;
 
+    /** From this version on, a lease can be longer than 24 hours. */
+    public static final int LONG_LEASES = 15;
+
     /** The version of this software. */
-    public static final int VERSION = 14;
+    public static final int VERSION = 15;
 
     private Protocol() {}
 }

@@ -60,9 +60,17 @@ public final class KvCodec {
 
     /** Returns the first version of the {@link Protocol} that supports this write. */
     public static int protocol(KvWrite write) {
-        return write instanceof KvWrite.All
-                        || write instanceof KvWrite.RequireLease
-                        || write instanceof KvWrite.RequireRevision
+        if (write instanceof KvWrite.All all) {
+            int needed = Protocol.WRITES_OF_MANY;
+            for (KvWrite each : all.writes()) {
+                needed = Math.max(needed, protocol(each));
+            }
+            return needed;
+        }
+        if (write instanceof KvWrite.Grant grant && grant.timeToLive().compareTo(KvWrite.MAX_LEASE) > 0) {
+            return Protocol.LONG_LEASES;
+        }
+        return write instanceof KvWrite.RequireLease || write instanceof KvWrite.RequireRevision
                 ? Protocol.WRITES_OF_MANY
                 : Protocol.FIRST;
     }

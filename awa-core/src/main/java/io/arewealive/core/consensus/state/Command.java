@@ -444,7 +444,7 @@ public interface Command {
 
         @Override
         public int protocol() {
-            return Protocol.WRITES_OF_MANY;
+            return Math.max(Protocol.WRITES_OF_MANY, KvCodec.protocol(write));
         }
 
         @Override
