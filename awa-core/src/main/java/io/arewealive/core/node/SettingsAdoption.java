@@ -221,7 +221,7 @@ final class SettingsAdoption implements AutoCloseable {
         return Stream.concat(Stream.of(LeaseTimes.KEY, "awa.profile").filter(open::contains), open.stream())
                 .filter(key -> !refusals.containsKey(key))
                 .filter(key ->
-                        own.hasDatabase() || !key.equals(LeaseTimes.KEY) ? different.contains(key) : stored.isEmpty())
+                        (own.hasDatabase() || !key.equals(LeaseTimes.KEY)) ? different.contains(key) : stored.isEmpty())
                 .findFirst();
     }
 
