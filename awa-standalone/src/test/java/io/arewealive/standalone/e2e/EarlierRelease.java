@@ -27,13 +27,18 @@ record EarlierRelease(Path launcher) {
 
     /** Starts a server of this release for the first time. */
     void start(Box box, Box first) {
+        if (box.equals(first)) {
+            startWith(box, "--first");
+        } else {
+            startWith(box, "--join", first.address());
+        }
+    }
+
+    /** Starts a server of this release. One that has data needs no option. */
+    void startWith(Box box, String... options) {
         List<String> program = List.of(
                 "sh", "-c", "until [ \"$1\" = server ]; do shift; done; exec \"$0\" \"$@\"", launcher.toString());
-        if (box.equals(first)) {
-            box.startBy(program, "--first").awaitServing();
-        } else {
-            box.startBy(program, "--join", first.address()).awaitServing();
-        }
+        box.startBy(program, options).awaitServing();
     }
 
     Box.Result awa(Box box, String... arguments) {

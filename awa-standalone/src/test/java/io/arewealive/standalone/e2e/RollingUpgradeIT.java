@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -112,14 +113,60 @@ class RollingUpgradeIT {
             }
             write(WRITES_BETWEEN);
 
-            for (Box box : boxes) {
-                await().atMost(Box.LONGEST)
-                        .untilAsserted(() -> assertEquals(
-                                written,
-                                box.awa("kv", "list", "app").out().lines().count()));
-            }
+            assertAllHaveTheWrites();
         } finally {
             boxes.forEach(Box::close);
+        }
+    }
+
+    /** The recipe of docs/upgrading.md. The nodes have a lease in their configuration that the cluster does not use. */
+    @Test
+    void goesBackNodeByNodeUntilTheLastOneIsUpgradedAndThenByTheBackup() throws Exception {
+        Path backup = home.resolve("before.backup");
+        try {
+            for (int i = 1; i <= NODES; i++) {
+                boxes.add(new Box(home, "db-" + i));
+                earlier.start(boxes.get(i - 1), boxes.get(0));
+                Files.writeString(boxes.get(i - 1).directory().resolve("awa.properties"), "awa.lease=10s\n");
+            }
+            awaitAllOnline();
+            write(NODES);
+            assertDone(earlier.awa(boxes.get(0), "backup", backup.toString()));
+
+            List<Box> allButOne = boxes.subList(0, NODES - 1);
+            replace(allButOne, box -> box.start().awaitServing());
+            replace(allButOne, earlier::startWith);
+            assertAllHaveTheWrites();
+
+            replace(boxes, box -> box.start().awaitServing());
+            for (Box box : boxes) {
+                box.stop();
+                Files.move(box.data(), box.directory().resolve("upgraded"));
+            }
+            assertDone(earlier.awa(boxes.get(0), "restore", backup.toString()));
+            earlier.startWith(boxes.get(0));
+            boxes.subList(1, NODES).forEach(box -> earlier.start(box, boxes.get(0)));
+            written = NODES;
+            assertAllHaveTheWrites();
+        } finally {
+            boxes.forEach(Box::close);
+        }
+    }
+
+    private void replace(List<Box> some, Consumer<Box> start) throws Exception {
+        for (Box box : some) {
+            box.stop();
+            start.accept(box);
+            awaitAllOnline();
+            write(NODES);
+        }
+    }
+
+    private void assertAllHaveTheWrites() {
+        for (Box box : boxes) {
+            await().atMost(Box.LONGEST)
+                    .untilAsserted(() -> assertEquals(
+                            written, box.awa("kv", "list", "app").out().lines().count()));
         }
     }
 

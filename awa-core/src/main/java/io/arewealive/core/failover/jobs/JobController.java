@@ -88,7 +88,7 @@ public final class JobController {
         if (times.hasChangedDays()) {
             LOG.warn(
                     "node={} job {}: \"{}\" is due on other days than in earlier builds of AWA, because six fields now follow Spring;"
-                            + " check that these days are intended (see the changelog)",
+                            + " check that these days are intended (see upgrading.md)",
                     threads.node(),
                     name,
                     times.text());
