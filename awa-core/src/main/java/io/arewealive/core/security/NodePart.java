@@ -109,8 +109,7 @@ final class NodePart {
         List<String> peers =
                 request.join().map(list -> List.of(list.split(",", -1))).orElse(List.of());
         return request.host()
-                .flatMap(
-                        host -> OwnAddress.ofThisMachine(host).map(address -> new OwnAddress(address, "set by --host")))
+                .flatMap(host -> OwnAddress.ofThisMachine(host).map(address -> new OwnAddress(address, "as specified")))
                 .orElseGet(() -> OwnAddress.choose(peers));
     }
 

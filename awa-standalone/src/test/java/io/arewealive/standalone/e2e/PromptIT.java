@@ -62,6 +62,7 @@ class PromptIT {
                         .type("\n")
                         .await("Please enter a host");
                 second.type(box.address() + "\n").await("node db-2 of cluster awa serves at");
+                second.await("Cluster awa: ").await("Online");
                 await().atMost(Box.LONGEST)
                         .until(() -> box.status().getJsonObject("summary").getInt("online") == 2);
 

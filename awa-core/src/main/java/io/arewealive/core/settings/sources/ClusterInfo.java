@@ -50,6 +50,20 @@ public final class ClusterInfo {
         this.problems = problems;
     }
 
+    /**
+     * Returns the settings of the file in a directory, by their keys; none if there is no such file.
+     *
+     * @throws io.arewealive.config.ConfigException if it is invalid
+     */
+    public static Map<String, String> settingsIn(Path directory) {
+        var problems = new ConfigProblems();
+        var info = new ClusterInfo(directory, problems);
+        Map<String, String> settings =
+                Files.exists(info.file) ? info.parse().map(info::settings).orElse(Map.of()) : Map.of();
+        problems.throwIfAny();
+        return settings;
+    }
+
     /** Returns the settings of the file; empty if it does not exist. An invalid file is reported as a problem. */
     Optional<SettingsLayer> read() {
         if (!Files.exists(file)) {

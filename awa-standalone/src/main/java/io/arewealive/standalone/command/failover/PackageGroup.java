@@ -206,6 +206,14 @@ public final class PackageGroup extends Group {
         PackageChange change() {
             return PackageChange.stop(name());
         }
+
+        @Override
+        protected void done(Server server, Outcome.Done done) {
+            super.done(server, done);
+            shell().say("awa: " + name() + " is halted on all nodes until: awa package run " + name()
+                    + ". To hand a running package to another node instead, use: awa package move " + name()
+                    + " NODE --once");
+        }
     }
 
     @Command(name = "delete", description = "Stop a package, and delete it when it is stopped.")

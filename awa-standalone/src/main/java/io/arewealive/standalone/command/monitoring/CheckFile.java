@@ -28,12 +28,19 @@ public final class CheckFile {
 
     private static final int MAX_BYTES = Checks.MAX_CHARACTERS * 4;
     private static final int MAX_KEY_BYTES = 64 * 1024;
+    private static final String REST_OF_OPTION = "ile=";
 
     private CheckFile() {}
 
     /** Returns the contents of a file with checks, or of the standard input for {@code -}. */
     public static String read(Shell shell, String name) {
-        return TextFile.read(shell, name, MAX_BYTES, "checks in JSON, or - for the standard input");
+        // The parser takes gossipcheck's "-file=NAME" for "-f" with the value "ile=NAME".
+        boolean isOfGossipcheck = name.startsWith(REST_OF_OPTION) && !Files.exists(path(shell, name));
+        return TextFile.read(
+                shell,
+                isOfGossipcheck ? name.substring(REST_OF_OPTION.length()) : name,
+                MAX_BYTES,
+                "checks in JSON, or - for the standard input");
     }
 
     private static Path path(Shell shell, String name) {

@@ -97,6 +97,17 @@ public final class MemberGroup extends Group {
         Outcome changePreference(Log log, CommandId id, NodeId node, Duration timeout) {
             return log.removeVoter(id, node, timeout);
         }
+
+        @Override
+        void explain(String node, LogStatus status) {
+            shell().say("awa: " + node
+                    + " stays in the cluster as an observer; to take it out, stop it and run: awa node delete " + node);
+            if (status.voters().size() == 1 && status.members().size() > 2) {
+                shell().say("awa: only " + status.voters().get(0)
+                        + " votes now, because the number of voters is odd; its loss stops all writes."
+                        + " To undo this, run: awa member add " + node);
+            }
+        }
     }
 
     /** Base of the commands that change the voting preference of a node. */
@@ -124,8 +135,13 @@ public final class MemberGroup extends Group {
 
         @Override
         protected final void done(Server server, Outcome.Done done) {
-            shell().print("the voters are " + String.join(", ", voters(server)));
+            LogStatus status = server.log().status();
+            shell().print("the voters are " + String.join(", ", status.voters()));
+            explain(node, status);
         }
+
+        /** Says what the operator may not have intended. */
+        void explain(String changed, LogStatus status) {}
 
         @Override
         protected final JsonObject json(Server server, Outcome outcome) {

@@ -130,7 +130,7 @@ public final class RunServerCommand implements Callable<Integer> {
                             stderr,
                             awa,
                             new SystemdNotifier(shell.sources().get().environment()))
-                    .runUntil(stop);
+                    .runUntil(stop, shell.terminal().canPrompt());
         }
     }
 

@@ -5,6 +5,7 @@ import io.arewealive.StartException;
 import io.arewealive.config.Setting;
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.settings.types.Loopback;
 import io.arewealive.event.EventStream;
 import io.arewealive.jmx.bean.Beans;
 import io.arewealive.standalone.cli.Exit;
@@ -15,6 +16,8 @@ import io.arewealive.standalone.system.StartMarker;
 import io.arewealive.standalone.system.SystemdNotifier;
 import io.arewealive.standalone.text.CommandPlace;
 import io.arewealive.status.LocalState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.text.StatusTable;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -43,6 +46,8 @@ final class RunningServer {
     /** How often {@link #maintain} runs; well below {@code WatchdogSec} of the unit. */
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(10);
 
+    private static final Duration NODES_TIMEOUT = Duration.ofHours(1);
+
     private final ServerErr stderr;
     private final Awa awa;
     private final SystemdNotifier systemd;
@@ -59,7 +64,7 @@ final class RunningServer {
     }
 
     /** Runs until a stop is requested or the cluster rejects the node, and returns the exit code. */
-    int runUntil(StopTrigger stop) throws InterruptedException {
+    int runUntil(StopTrigger stop, boolean isInteractive) throws InterruptedException {
         StderrLog.level(setting("awa.log.level"));
         Optional<ControlServer> control = Optional.empty();
         threads.start();
@@ -72,7 +77,11 @@ final class RunningServer {
             stopWhenRejected(stop);
             awaitJoined(stop);
             if (awa.refusal().isEmpty()) {
-                stderr.say("awa: " + announcement());
+                announce();
+                if (isInteractive) {
+                    threads.single("awa-first-status", this::showNodesWhenJoined)
+                            .start();
+                }
                 systemd.ready();
             }
             stop.await(MAINTENANCE_INTERVAL, this::maintain);
@@ -177,16 +186,34 @@ final class RunningServer {
         }
     }
 
-    private String announcement() {
-        var status = awa.status();
-        String address = status.nodes().stream()
+    private void announce() {
+        Optional<NodeStatus> self = awa.status().nodes().stream()
                 .filter(node -> node.id().equals(awa.id()))
-                .findFirst()
-                .map(node -> address(node.host(), Integer.toString(node.port())))
-                .orElse(address(setting("awa.node.host"), setting("awa.node.port")));
-        return "node " + setting("awa.node.name") + " of cluster " + setting("awa.cluster") + " serves at " + address
+                .findFirst();
+        String host = self.map(NodeStatus::host).orElse(setting("awa.node.host"));
+        String port = self.map(node -> Integer.toString(node.port())).orElse(setting("awa.node.port"));
+        boolean isUnreachable = Loopback.is(setting("awa.bind")) && !Loopback.is(host);
+        stderr.say("awa: node " + setting("awa.node.name") + " of cluster " + setting("awa.cluster") + " serves at "
+                + address(isUnreachable ? setting("awa.bind") : host, port)
                 + ", data in " + dataDescription() + ", process "
-                + ProcessHandle.current().pid();
+                + ProcessHandle.current().pid());
+        if (isUnreachable) {
+            stderr.say("awa: other hosts cannot reach it at " + address(host, port) + ". "
+                    + (setting("awa.security.keystore").isEmpty()
+                            ? "To allow that, run \"awa init\" here, and restart it. On each other host, run the \"awa join\" command that \"awa join-token create\" then prints here"
+                            : "To allow that, set awa.bind to an address of this machine"));
+        }
+    }
+
+    /** Shows the operator at the terminal which cluster this server has joined. */
+    private void showNodesWhenJoined() {
+        try {
+            if (awa.awaitJoined(NODES_TIMEOUT)) {
+                StatusTable.lines(awa.refreshStatus(JOIN_TIMEOUT), false, false).forEach(stderr::say);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private String dataDescription() {

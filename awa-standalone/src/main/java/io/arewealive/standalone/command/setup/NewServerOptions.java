@@ -2,6 +2,7 @@ package io.arewealive.standalone.command.setup;
 
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.security.InitRequest;
+import io.arewealive.core.settings.sources.ClusterInfo;
 import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -71,14 +73,20 @@ final class NewServerOptions {
 
     InitRequest request(
             Shell shell, Optional<Path> from, boolean renew, Optional<String> cluster, Optional<String> join) {
+        // The new file overrides cluster_info.json, so it must not rename or move the node.
+        Path files = shell.sources().get().workingDirectory().resolve(directory(shell));
+        Map<String, String> known =
+                renew || Files.exists(files.resolve("node.properties")) ? Map.of() : ClusterInfo.settingsIn(files);
         return new InitRequest(
                 directory(shell),
                 from,
                 renew,
                 cluster,
-                Optional.ofNullable(name),
-                Optional.ofNullable(host),
-                Optional.ofNullable(port),
+                Optional.ofNullable(name).or(() -> Optional.ofNullable(known.get("awa.node.name"))),
+                Optional.ofNullable(host).or(() -> Optional.ofNullable(known.get("awa.node.host"))),
+                Optional.ofNullable(port)
+                        .or(() ->
+                                Optional.ofNullable(known.get("awa.node.port")).filter(any -> !any.equals("0"))),
                 join);
     }
 
