@@ -1,4 +1,4 @@
-/** Not API: due times, attempts and names of jobs, which the API validates and the core uses. */
+/** Not API: rules that several modules of AWA share, such as the due times, attempts and names of jobs. */
 @Internal
 @NullMarked
 package io.arewealive.internal;

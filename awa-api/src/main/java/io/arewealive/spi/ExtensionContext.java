@@ -22,6 +22,14 @@ public interface ExtensionContext extends ExtensionSettings {
     /** Returns the object that the host application gave to the builder for this type, for example its {@code MBeanServer}. */
     <T> Optional<T> resource(Class<T> type);
 
+    /**
+     * Returns whether the instance runs in an application, and not in the launcher; false by default. A management interface cannot prevent the
+     * start of such an instance; see {@link NodeExtension#open}.
+     */
+    default boolean isEmbedded() {
+        return false;
+    }
+
     /** Returns the data directory of the instance, for a small file of this interface; empty if the instance stores nothing on disk. */
     default Optional<Path> directory() {
         return Optional.empty();

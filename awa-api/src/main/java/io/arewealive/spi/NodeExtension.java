@@ -30,6 +30,11 @@ public interface NodeExtension {
     /**
      * Opens the interface. Called on the starting thread, before {@code start()} returns, unless it {@link #canOpenLate}.
      *
+     * <p>A {@link io.arewealive.StartException} or {@link io.arewealive.config.ConfigException} prevents the start of the launcher. For an
+     * {@linkplain ExtensionContext#isEmbedded embedded} instance it is a problem in the status, like any other exception. If its reason is
+     * {@code PORT_IN_USE}, {@code IN_USE} or {@code NOT_YET}, this method is then called again on another thread until it succeeds, so it must
+     * leave nothing open when it throws.
+     *
      * @return closes the interface and releases all its resources; closing is idempotent
      */
     AutoCloseable open(ExtensionContext context);

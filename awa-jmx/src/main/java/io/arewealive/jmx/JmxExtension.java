@@ -1,9 +1,11 @@
 package io.arewealive.jmx;
 
+import io.arewealive.StartException;
 import io.arewealive.jmx.bean.Beans;
 import io.arewealive.spi.ExtensionContext;
 import io.arewealive.spi.NodeExtension;
 import java.lang.management.ManagementFactory;
+import javax.management.InstanceAlreadyExistsException;
 import javax.management.MBeanServer;
 
 /**
@@ -29,6 +31,7 @@ public final class JmxExtension implements NodeExtension {
      * Registers the MBeans.
      *
      * @throws IllegalStateException if another instance has registered the same names
+     * @throws StartException in its place for an embedded instance, which then waits until the names are free
      */
     @Override
     public AutoCloseable open(ExtensionContext context) {
@@ -40,6 +43,13 @@ public final class JmxExtension implements NodeExtension {
         int nodeBeans =
                 context.setting("awa.jmx.node-beans").map(Integer::parseInt).orElse(Beans.MAX_NODE_BEANS);
         String thread = "awa-jmx-" + context.awa().status().viewer();
-        return Beans.open(context.awa(), server, nodeBeans, work -> context.thread(thread, work));
+        try {
+            return Beans.open(context.awa(), server, nodeBeans, work -> context.thread(thread, work));
+        } catch (IllegalStateException e) {
+            if (context.isEmbedded() && e.getCause() instanceof InstanceAlreadyExistsException) {
+                throw new StartException(StartException.Reason.IN_USE, String.valueOf(e.getMessage()), e);
+            }
+            throw e;
+        }
     }
 }

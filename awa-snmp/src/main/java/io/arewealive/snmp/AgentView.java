@@ -47,7 +47,12 @@ final class AgentView implements AutoCloseable {
                         settings.principals(),
                         identity,
                         new Agent.Host(
-                                node, work -> context.thread("awa-snmp-" + node, work), context::reportProblems)),
+                                node,
+                                work -> context.thread("awa-snmp-" + node, work),
+                                context::reportProblems,
+                                context.isEmbedded()
+                                        ? Optional.of(new Agent.EmbeddedNode(views, clock))
+                                        : Optional.empty())),
                 cluster,
                 mib,
                 views);

@@ -32,7 +32,7 @@ public final class SnmpExtension implements NodeExtension {
      * Opens the agent.
      *
      * @throws io.arewealive.config.ConfigException if the settings are invalid
-     * @throws io.arewealive.StartException if the agent cannot listen on the configured address
+     * @throws io.arewealive.StartException in the launcher, if the agent cannot use its port; that of an embedded instance waits for it
      */
     @Override
     public AutoCloseable open(ExtensionContext context) {

@@ -24,16 +24,21 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Opens and closes the management interfaces of a node. One that cannot be opened is reported and skipped, and the node continues. */
+/**
+ * Opens and closes the management interfaces of a node. One that cannot be opened is reported, and the node continues; only the launcher refuses
+ * to start. An embedded node tries again while the cause can pass, as when the previous instance on its host still has the port.
+ */
 final class ManagementInterfaces implements AutoCloseable {
 
     private static final AsyncLogger LOG = AsyncLogger.of(ManagementInterfaces.class);
@@ -42,11 +47,13 @@ final class ManagementInterfaces implements AutoCloseable {
     private final Map<NodeExtension, AutoCloseable> opened = new LinkedHashMap<>();
     private final StatusAssembler statusAssembler;
     private final Threads threads;
+    private final DelayedInterfaces delayed;
     private List<ConfigProblem> missingModules = List.of();
 
-    ManagementInterfaces(StatusAssembler statusAssembler, Threads threads) {
+    ManagementInterfaces(StatusAssembler statusAssembler, Threads threads, InstantSource clock) {
         this.statusAssembler = statusAssembler;
         this.threads = threads;
+        this.delayed = new DelayedInterfaces(statusAssembler, threads, clock, this::retry);
     }
 
     @SuppressWarnings("deprecation") // it also serves extensions of the former type
@@ -77,6 +84,11 @@ final class ManagementInterfaces implements AutoCloseable {
         @Override
         public <T> Optional<T> resource(Class<T> type) {
             return plan.resource(type);
+        }
+
+        @Override
+        public boolean isEmbedded() {
+            return !plan.standalone();
         }
 
         @Override
@@ -125,6 +137,12 @@ final class ManagementInterfaces implements AutoCloseable {
         }
     }
 
+    private synchronized void retry(NodeExtension extension) {
+        if (delayed.contains(extension)) {
+            openIfEnabled(extension);
+        }
+    }
+
     /** Reopens the interfaces whose settings have changed. One whose new settings are invalid continues with its previous ones. */
     synchronized void reconfigure(SharedSettings shared, Map<String, String> cluster) {
         AwaConfig config = shared.apply(cluster);
@@ -136,7 +154,7 @@ final class ManagementInterfaces implements AutoCloseable {
                 return context;
             }
             List<ConfigProblem> invalid =
-                    config.isEnabled(extension) ? extension.check(new ExtensionRules(config)) : List.of();
+                    config.isEnabled(extension) ? new ExtensionRules(config).problemsOf(extension) : List.of();
             invalid.forEach(problem -> problems.add(problem.toString()));
             return invalid.isEmpty() ? reopen(extension, context, context.with(config), problems) : context;
         });
@@ -173,13 +191,14 @@ final class ManagementInterfaces implements AutoCloseable {
     private Context reopen(NodeExtension extension, Context previous, Context next, List<String> problems) {
         for (Context context : List.of(next, previous)) {
             close(extension);
+            delayed.remove(extension);
             statusAssembler.setProblems(Extensions.typeOf(extension), List.of());
             try {
                 if (context.config().isEnabled(extension)) {
-                    opened.put(extension, extension.open(context));
+                    openOrDelay(extension, context);
                 }
                 return context;
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | LinkageError e) {
                 LOG.warn("the management interface {} cannot be opened", extension.name(), e);
                 problems.add(extension.name() + " cannot be opened: " + FailureText.of(e));
             }
@@ -188,39 +207,70 @@ final class ManagementInterfaces implements AutoCloseable {
     }
 
     /**
-     * Opens a management interface. A {@link StartException} or {@link ConfigException} prevents the start of the node; other failures are
+     * Opens a management interface. A {@link StartException} or {@link ConfigException} prevents the start of the launcher; other failures are
      * reported in the status.
      */
     synchronized void open(NodeExtension extension, ExtensionContext context) {
         try {
-            opened.put(extension, extension.open(context));
+            openOrDelay(extension, context);
         } catch (StartException | ConfigException e) {
-            close();
-            throw e;
-        } catch (RuntimeException | LinkageError e) {
+            if (!context.isEmbedded()) {
+                closeAll();
+                throw e;
+            }
+            LOG.error(
+                    "the management interface {} cannot be opened and is skipped: {}",
+                    extension.name(),
+                    e.getMessage());
+            skip(extension, String.valueOf(e.getMessage()), "correct this");
+        } catch (RuntimeException | LinkageError | ServiceConfigurationError e) {
             LOG.error("the management interface {} cannot be opened and is skipped", extension.name(), e);
-            statusAssembler.setProblems(
-                    Extensions.typeOf(extension),
-                    List.of(new Problem(
-                            ProblemCode.INTERFACE_FAILED,
-                            Severity.WARNING,
-                            extension.name(),
-                            "this management interface cannot be opened and is skipped: " + e,
-                            "see the log for the cause, correct awa." + extension.name()
-                                    + ".* or the class path, and restart this node; to disable the interface, set awa."
-                                    + extension.name()
-                                    + ".enabled=false")));
+            skip(
+                    extension,
+                    e.toString(),
+                    "see the log for the cause, correct awa." + extension.name() + ".* or the class path");
         }
+    }
+
+    private void openOrDelay(NodeExtension extension, ExtensionContext context) {
+        try {
+            opened.put(extension, extension.open(context));
+            delayed.remove(extension);
+        } catch (StartException e) {
+            if (!context.isEmbedded() || !DelayedInterfaces.canPass(e)) {
+                throw e;
+            }
+            delayed.add(extension, e);
+        }
+    }
+
+    private void skip(NodeExtension extension, String cause, String remedy) {
+        delayed.remove(extension);
+        statusAssembler.setProblems(
+                Extensions.typeOf(extension),
+                List.of(new Problem(
+                        ProblemCode.INTERFACE_FAILED,
+                        Severity.WARNING,
+                        extension.name(),
+                        "this management interface cannot be opened and is skipped: " + cause,
+                        remedy + ", and restart this node; to disable the interface, set awa." + extension.name()
+                                + ".enabled=false")));
     }
 
     /** Closes the interfaces that do not stay open while the node stops. */
     synchronized void closeBeforeStop() {
         contexts.clear(); // nothing is reopened from now on
+        delayed.close();
         closeInReverseOrder(extension -> !extension.staysOpenWhileStopping());
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
+        closeAll();
+        delayed.awaitEnd(); // without the lock, for which its thread may be waiting
+    }
+
+    private synchronized void closeAll() {
         closeBeforeStop();
         closeInReverseOrder(extension -> true);
     }

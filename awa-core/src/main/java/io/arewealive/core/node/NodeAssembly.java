@@ -323,7 +323,7 @@ final class NodeAssembly {
                 query -> discovery.ifPresent(given -> given.ask(query)));
         var loop = closeSequence.add(new NodeLoop(
                 threads, machine, mailbox, dispatcher, clock, failure -> loopFailed(failure, snapshots, channel)));
-        var managementInterfaces = closeSequence.add(new ManagementInterfaces(published.status(), threads));
+        var managementInterfaces = closeSequence.add(new ManagementInterfaces(published.status(), threads, wallClock));
         closeSequence.add(channel);
         closeSequence.add(calls::close);
         Duration leaveTimeout = GracefulLeave.timeout(

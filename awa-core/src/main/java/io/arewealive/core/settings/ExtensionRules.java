@@ -24,6 +24,15 @@ public record ExtensionRules(AwaConfig config) implements Extensions.Settings {
         return config.settings();
     }
 
+    /** Returns the problems with the settings of an interface. One that cannot be linked has none; opening it reports that failure. */
+    public List<ConfigProblem> problemsOf(NodeExtension extension) {
+        try {
+            return extension.check(this);
+        } catch (LinkageError e) {
+            return List.of();
+        }
+    }
+
     /** Validates the settings of all enabled interfaces. Settings that already have a problem are not reported again. */
     void check(ConfigProblems problems) {
         Set<String> known = problems.errors().stream().map(ConfigProblem::key).collect(Collectors.toSet());
@@ -31,7 +40,7 @@ public record ExtensionRules(AwaConfig config) implements Extensions.Settings {
         for (NodeExtension extension : Extensions.load()) {
             present.add(extension.name());
             if (config.isEnabled(extension)) {
-                extension.check(this).stream()
+                problemsOf(extension).stream()
                         .filter(problem -> !known.contains(problem.key()))
                         .forEach(problem -> problems.error(problem.key(), problem.origin(), problem.message()));
             }

@@ -19,10 +19,13 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ManagementInterfacesTest {
 
@@ -46,7 +49,8 @@ class ManagementInterfacesTest {
     private final Threads threads = new Threads("web-1", System::nanoTime);
     private final StatusAssembler statusAssembler = StatusAssemblerTest.assembler(
             new SnapshotHolder(StatusAssemblerTest.SNAPSHOT, System::nanoTime, unused -> {}), threads);
-    private final ManagementInterfaces interfaces = new ManagementInterfaces(statusAssembler, threads);
+    private final ManagementInterfaces interfaces =
+            new ManagementInterfaces(statusAssembler, threads, InstantSource.system());
 
     @Test
     void reportsInterfaceThatFailsToOpen() {
@@ -62,11 +66,25 @@ class ManagementInterfacesTest {
     }
 
     @Test
-    void interfaceCanRefuseStart() {
+    void interfaceCanRefuseStartOfLauncher() {
         var refusal = new StartException(StartException.Reason.PORT_IN_USE, "taken");
 
         assertThrows(StartException.class, () -> interfaces.open(failing(refusal), mock(ExtensionContext.class)));
         assertEquals(List.of(), statusAssembler.assemble(HEALTHY).problems());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INCOMPLETE, WARNING", "NOT_YET, WARNING", "PORT_IN_USE, INFO", "IN_USE, INFO"})
+    void refusalOfInterfaceIsProblemOfEmbeddedNode(StartException.Reason reason, Severity severity) {
+        ExtensionContext embedded = mock(ExtensionContext.class);
+        when(embedded.isEmbedded()).thenReturn(true);
+
+        interfaces.open(failing(new StartException(reason, "the cause")), embedded);
+        interfaces.close();
+
+        Problem problem = statusAssembler.assemble(HEALTHY).problems().get(0);
+        assertEquals(severity, problem.severity());
+        assertTrue(problem.message().endsWith(": the cause"), problem::toString);
     }
 
     private static NodeExtension failing(Throwable failure) {

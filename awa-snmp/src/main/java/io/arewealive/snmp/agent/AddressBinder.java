@@ -14,49 +14,74 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Keeps an agent listening on its configured addresses while these appear and disappear, and reports on which it does not listen. */
+/** Keeps one port of an agent bound to the configured addresses while these appear and disappear. */
 final class AddressBinder {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AddressBinder.class);
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+    static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
     private static final int MAX_ADDRESSES = 256;
     /** The address that Debian assigns to its own host name. No interface has it, but requests arrive there nevertheless. */
     private static final byte[] DEBIAN_HOST_ADDRESS = {127, 0, 1, 1};
 
-    private final ListenAddress address;
+    private final String hostName;
     private final Socket socket;
-    private final String node;
-    private final Consumer<List<Problem>> problemListener;
+    private int port;
     private Optional<InetAddress> resolvedHost =
             Optional.empty(); // the address of the host, once the agent has listened on it
-    private Optional<List<Problem>> reported = Optional.empty();
+    private Map<String, IOException> unbound = Map.of();
 
-    AddressBinder(ListenAddress address, Socket socket, String node, Consumer<List<Problem>> tell) {
-        this.address = address;
+    private AddressBinder(String hostName, int port, Socket socket) {
+        this.hostName = hostName;
+        this.port = port;
         this.socket = socket;
-        this.node = node;
-        this.problemListener = tell;
     }
 
     /**
-     * Binds the addresses for the first time. After that, the socket's thread repeats this periodically.
+     * Binds a port. If the machine does not have the address yet, {@link #refresh} binds it later.
      *
-     * @throws IOException if the port is in use on one of the addresses, or this process may not use it
+     * @throws IOException if the port is in use on one of the addresses, or this process may not use it; it is then bound on none
      */
-    void start() throws IOException {
-        Map<String, IOException> failures = listen();
-        for (Map.Entry<String, IOException> failure : failures.entrySet()) {
+    static AddressBinder bind(String hostName, int port, Socket socket) throws IOException {
+        var binder = new AddressBinder(hostName, port, socket);
+        binder.refresh();
+        for (Map.Entry<String, IOException> failure : binder.unbound.entrySet()) {
             if (isCausedByPort(failure)) {
+                socket.listenAt(port, List.of());
                 throw failure.getValue();
             }
         }
-        report(failures);
-        socket.setPeriodicTask(CHECK_INTERVAL, () -> report(listen()));
+        if (port == 0) {
+            binder.port = socket.getListenAddress().getPort();
+        }
+        return binder;
+    }
+
+    int port() {
+        return port;
+    }
+
+    /** Follows the changes of the addresses of this machine. */
+    void refresh() {
+        unbound = listen();
+    }
+
+    /** Returns the problem of the addresses that are not bound; empty if there are none. */
+    Optional<Problem> problem(String node) {
+        String others = unbound.size() == 1 ? "" : " and " + (unbound.size() - 1) + " other addresses";
+        return unbound.entrySet().stream()
+                .findFirst()
+                .map(first -> new Problem(
+                        ProblemCode.INTERFACE_FAILED,
+                        Severity.WARNING,
+                        "snmp",
+                        "the agent of " + node + " does not listen on " + first.getKey() + others + ", UDP port " + port
+                                + ": " + first.getValue().getMessage(),
+                        isCausedByPort(first)
+                                ? "end the process that uses the port, or set awa.snmp.port to a free one"
+                                : "set awa.snmp.bind to an address of this machine, or assign this address to it; AWA"
+                                        + " tries again every " + CHECK_INTERVAL.toSeconds() + " s"));
     }
 
     /** Only the text, which the C library may translate, tells a privileged port from one that is in use. */
@@ -77,19 +102,19 @@ final class AddressBinder {
     /** Listens on all addresses that are available now, and returns the others with the reason. */
     private Map<String, IOException> listen() {
         try {
-            InetAddress host = resolvedHost.isPresent() ? resolvedHost.get() : InetAddress.getByName(address.host());
+            InetAddress host = resolvedHost.isPresent() ? resolvedHost.get() : InetAddress.getByName(hostName);
             if (host.isAnyLocalAddress()) {
                 return listenEverywhere(host);
             }
-            for (IOException failure : socket.listenAt(List.of(host)).values()) {
-                return Map.of(address.host(), failure);
+            for (IOException failure : socket.listenAt(port, List.of(host)).values()) {
+                return Map.of(hostName, failure);
             }
             resolvedHost = Optional.of(host);
             return Map.of();
         } catch (UnknownHostException e) {
-            return Map.of(address.host(), new IOException("the name cannot be resolved", e));
+            return Map.of(hostName, new IOException("the name cannot be resolved", e));
         } catch (IOException e) {
-            return Map.of(address.host(), e);
+            return Map.of(hostName, e);
         }
     }
 
@@ -104,7 +129,7 @@ final class AddressBinder {
         all.add(Math.min(1, all.size()), InetAddress.getByAddress(DEBIAN_HOST_ADDRESS));
         List<InetAddress> most = new ArrayList<>(all.subList(0, Math.min(MAX_ADDRESSES, all.size())));
         most.add(others);
-        Map<String, IOException> failures = socket.listenAt(most);
+        Map<String, IOException> failures = socket.listenAt(port, most);
         failures.remove(
                 others.getHostAddress()); // another process uses the port on an address that no interface of this
         // machine has
@@ -117,44 +142,5 @@ final class AddressBinder {
                     new IOException("it already listens on " + MAX_ADDRESSES + " other addresses"));
         }
         return failures;
-    }
-
-    private void report(Map<String, IOException> failures) {
-        List<Problem> problems = new ArrayList<>();
-        int port = socket.getListenAddress().getPort();
-        if (address.port().isEmpty() && port != ListenAddress.FIRST_PORT) {
-            problems.add(new Problem(
-                    ProblemCode.SNMP_PORT_CHANGED,
-                    Severity.INFO,
-                    "snmp",
-                    "the agent of " + node + " listens on UDP port " + port + ", because " + ListenAddress.FIRST_PORT
-                            + " is in use",
-                    "use that port, or set awa.snmp.port to a fixed one"));
-        }
-        failures.entrySet().stream().findFirst().ifPresent(first -> {
-            String others = failures.size() == 1 ? "" : " and " + (failures.size() - 1) + " other addresses";
-            problems.add(new Problem(
-                    ProblemCode.INTERFACE_FAILED,
-                    Severity.WARNING,
-                    "snmp",
-                    "the agent of " + node + " does not listen on " + first.getKey() + others + ", UDP port " + port
-                            + ": " + first.getValue().getMessage(),
-                    isCausedByPort(first)
-                            ? "end the process that uses the port, or set awa.snmp.port to a free one"
-                            : "set awa.snmp.bind to an address of this machine, or assign this address to it; AWA tries"
-                                    + " again every "
-                                    + CHECK_INTERVAL.toSeconds() + " s"));
-        });
-        if (reported.isPresent() && reported.get().equals(problems)) {
-            return;
-        }
-        reported = Optional.of(problems);
-        problemListener.accept(problems);
-        if (failures.isEmpty()) {
-            LOG.info("node={} SNMP agent listens on {}, UDP port {}", node, address.host(), port);
-        } else {
-            Problem last = problems.get(problems.size() - 1);
-            LOG.warn("snmp: {}; {}", last.message(), last.remedy());
-        }
     }
 }

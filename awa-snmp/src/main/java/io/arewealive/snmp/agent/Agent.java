@@ -1,5 +1,6 @@
 package io.arewealive.snmp.agent;
 
+import io.arewealive.StartException;
 import io.arewealive.snmp.mib.AwaMib;
 import io.arewealive.snmp.mib.Table;
 import io.arewealive.snmp.mib.View;
@@ -8,8 +9,10 @@ import io.arewealive.snmp.tree.TableBranch;
 import io.arewealive.snmp.tree.Tree;
 import io.arewealive.status.Problem;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,12 +31,14 @@ public final class Agent implements AutoCloseable {
     private final EngineIdentity identity;
     private final Engine engine;
     private final Socket socket;
+    private final AgentPorts ports;
     private final long started = System.nanoTime();
 
-    private Agent(EngineIdentity identity, Engine engine, Socket socket) {
+    private Agent(EngineIdentity identity, Engine engine, Socket socket, AgentPorts ports) {
         this.identity = identity;
         this.engine = engine;
         this.socket = socket;
+        this.ports = ports;
     }
 
     /**
@@ -42,28 +47,60 @@ public final class Agent implements AutoCloseable {
      * @param node the name of the node
      * @param threads creates the thread that answers requests
      * @param problemListener receives the complete list of problems with the addresses whenever it changes
+     * @param embedded empty in the launcher
      */
-    public record Host(String node, ThreadFactory threads, Consumer<List<Problem>> problemListener) {}
+    public record Host(
+            String node,
+            ThreadFactory threads,
+            Consumer<List<Problem>> problemListener,
+            Optional<EmbeddedNode> embedded) {}
+
+    /**
+     * A node in an application, whose agent waits for its port.
+     *
+     * @param views supplies its view of the cluster
+     * @param clock measures the wait
+     */
+    public record EmbeddedNode(Supplier<View> views, InstantSource clock) {}
 
     /**
      * Opens an agent that does not expose any cluster yet.
      *
-     * @throws io.arewealive.StartException if the port is in use, or this process may not use it
+     * @throws StartException in the launcher, if the port is in use or this process may not use it
      */
     public static Agent open(ListenAddress place, Principals access, EngineIdentity identity, Host host) {
-        Socket socket = place.open(host);
         var engine = Engine.of(identity, access.users(), access.community().isPresent());
         // Otherwise, anyone who knows a user name could make the agent compute and store keys for invented engines.
         engine.usm().setEngineDiscoveryEnabled(false);
         engine.usm()
                 .getTimeTable()
                 .addEntry(new UsmTimeEntry(identity.id(), identity.boots(), 0)); // its own engine is known
-        var agent = new Agent(identity, engine, socket);
+        Socket socket = createSocket(host);
+        var agent = new Agent(identity, engine, socket, new AgentPorts(place, socket, host));
+        try {
+            agent.start(access);
+            return agent;
+        } catch (RuntimeException | Error e) {
+            agent.close();
+            throw e;
+        }
+    }
+
+    private static Socket createSocket(Host host) {
+        try {
+            return new Socket(0, host.threads());
+        } catch (IOException e) {
+            throw new StartException(
+                    StartException.Reason.INCOMPLETE, "the SNMP agent cannot open a socket: " + e.getMessage(), e);
+        }
+    }
+
+    private void start(Principals access) {
         engine.dispatcher().addTransportMapping(socket);
-        engine.dispatcher().addCommandResponder(new Responder(agent.contexts, access.community(), engine.counters()));
+        engine.dispatcher().addCommandResponder(new Responder(contexts, access.community(), engine.counters()));
         socket.addTransportListener(engine.dispatcher());
+        ports.start();
         socket.listen();
-        return agent;
     }
 
     /** Exposes a cluster in the context with its name. */
@@ -97,6 +134,7 @@ public final class Agent implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("snmp: closing the socket failed: {}", e.toString());
         }
+        ports.close();
         socket.removeTransportListener(engine.dispatcher());
         engine.dispatcher().removeTransportMapping(socket);
     }

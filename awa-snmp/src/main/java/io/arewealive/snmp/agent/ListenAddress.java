@@ -1,9 +1,8 @@
 package io.arewealive.snmp.agent;
 
-import io.arewealive.StartException;
-import io.arewealive.StartException.Reason;
-import java.io.IOException;
+import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * The address on which an agent listens.
@@ -14,40 +13,20 @@ import java.util.OptionalInt;
 public record ListenAddress(String host, OptionalInt port) {
 
     /** The first port to try if none is configured. */
-    static final int FIRST_PORT = 1161;
+    static final int DEFAULT_PORT = 1161;
 
     private static final int LAST_PORT = 1170;
 
-    /**
-     * Opens a socket for this address. If the machine does not have the address yet, the socket waits for it, and the status reports this.
-     *
-     * @throws StartException if the port is in use, or this process may not use it
-     */
-    Socket open(Agent.Host owner) {
-        int last = port.orElse(LAST_PORT);
-        for (int candidate = port.orElse(FIRST_PORT); candidate <= last; candidate++) {
-            try {
-                var socket = new Socket(candidate, owner.threads());
-                try {
-                    new AddressBinder(this, socket, owner.node(), owner.problemListener()).start();
-                    return socket;
-                } catch (IOException e) {
-                    socket.close();
-                    throw e;
-                }
-            } catch (IOException e) {
-                if (!AddressBinder.isTaken(e, candidate)) {
-                    throw new StartException(
-                            Reason.INCOMPLETE,
-                            "the SNMP agent cannot listen on " + host + ", port " + candidate + ": " + e.getMessage()
-                                    + "; set awa.snmp.port to 1024 or more, or permit the process to use this port",
-                            e);
-                }
-            }
-        }
-        throw new StartException(
-                Reason.PORT_IN_USE,
-                "UDP port " + (port.isPresent() ? "" : FIRST_PORT + " to ") + last + " on " + host
-                        + " is in use; set awa.snmp.port to a free one, or end the process that uses it");
+    /** Returns the ports to try, in this order. */
+    List<Integer> candidates() {
+        return IntStream.rangeClosed(port.orElse(DEFAULT_PORT), port.orElse(LAST_PORT))
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the message that all {@link #candidates} are in use, with its remedy. */
+    String describeInUse() {
+        return "UDP port " + (port.isPresent() ? "" : DEFAULT_PORT + " to ") + port.orElse(LAST_PORT) + " on " + host
+                + " is in use; set awa.snmp.port to a free one, or end the process that uses it";
     }
 }

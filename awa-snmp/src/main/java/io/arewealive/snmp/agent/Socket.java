@@ -3,22 +3,20 @@ package io.arewealive.snmp.agent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.snmp4j.TransportStateReference;
@@ -27,7 +25,7 @@ import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.UdpTransportMapping;
 
 /**
- * One UDP port on one or more local addresses, with a channel for each: a response must be sent from the address at which the request
+ * One or more UDP ports on one or more local addresses, with a channel for each: a response must be sent from the address at which the request
  * arrived, and Java does not reveal that address.
  *
  * <p>One daemon thread reads messages and answers them. A message that causes an exception is counted and dropped; the thread continues.
@@ -36,18 +34,18 @@ final class Socket extends UdpTransportMapping {
 
     private static final Logger LOG = LoggerFactory.getLogger(Socket.class);
     private static final int MAX_MESSAGE_BYTES = 65_507;
-    private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
     private static final int MAX_MESSAGES_PER_TURN = 64; // messages read from one channel before the next one
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Selector selector = Selector.open();
-    private final Map<String, DatagramChannel> channels = new HashMap<>(); // by address and scope; guarded by itself
+    private final Map<Integer, PortChannels> ports = new HashMap<>(); // guarded by itself
     private final Thread thread;
     private volatile boolean listening;
     private volatile Optional<DatagramChannel> lastChannel =
             Optional.empty(); // the channel that received the last message
     private Runnable periodicTask = () -> {};
-    private long taskIntervalNanos = Duration.ofDays(1).toNanos();
+    private Supplier<Duration> taskInterval = () -> Duration.ofDays(1);
+    private Function<byte[], Optional<byte[]>> interceptor = message -> Optional.empty();
     private long failureCount; // used only by the thread
 
     /**
@@ -79,90 +77,39 @@ final class Socket extends UdpTransportMapping {
     }
 
     /**
-     * Listens on these addresses and on no others.
+     * Listens on the port of this socket at these addresses, and at no others.
      *
      * @return the addresses on which this was not possible, with the reason
      */
     Map<String, IOException> listenAt(Collection<InetAddress> addresses) {
-        Map<String, IOException> failures = new LinkedHashMap<>();
-        synchronized (channels) {
-            List<String> wanted =
-                    addresses.stream().map(InetAddress::getHostAddress).toList();
-            channels.entrySet().removeIf(each -> !wanted.contains(each.getKey()) && close(each.getValue()));
-            for (InetAddress address : addresses) {
-                try {
-                    if (!channels.containsKey(address.getHostAddress())) {
-                        setReuseAddress(isCatchAll(address));
-                        channels.put(address.getHostAddress(), open(address));
-                    }
-                } catch (IOException e) {
-                    failures.put(address.getHostAddress(), e);
-                } finally {
-                    setReuseAddress(false);
+        return listenAt(udpAddress.getPort(), addresses);
+    }
+
+    /** Like {@link #listenAt(Collection)}, for any port. The other ports of this socket stay as they are. */
+    Map<String, IOException> listenAt(int port, Collection<InetAddress> addresses) {
+        synchronized (ports) {
+            PortChannels channels = ports.getOrDefault(port, new PortChannels(port, selector));
+            ports.remove(port);
+            Map<String, IOException> failures = channels.listenAt(addresses);
+            channels.first().ifPresent(channel -> {
+                ports.put(channels.port(), channels);
+                if (lastChannel.filter(DatagramChannel::isOpen).isEmpty()) {
+                    lastChannel = Optional.of(channel);
+                    udpAddress = new UdpAddress(channel.socket().getLocalAddress(), channels.port());
                 }
-            }
-        }
-        return failures;
-    }
-
-    /** Returns whether this is the wildcard address, or a channel for the wildcard address is open. */
-    private boolean isCatchAll(InetAddress address) {
-        return address.isAnyLocalAddress()
-                || channels.keySet().stream()
-                        .anyMatch(each -> each.equals("0.0.0.0") || each.equals("0:0:0:0:0:0:0:0"));
-    }
-
-    /**
-     * Sets whether another channel may bind the port on the wildcard address, or on an address in addition to it. This is permitted only
-     * while this socket opens a channel; otherwise another process could take over the port.
-     */
-    private void setReuseAddress(boolean shared) {
-        for (DatagramChannel channel : channels.values()) {
-            try {
-                channel.setOption(StandardSocketOptions.SO_REUSEADDR, shared);
-            } catch (IOException e) {
-                LOG.debug("snmp: changing SO_REUSEADDR of a channel failed: {}", e.toString());
-            }
+            });
+            return failures;
         }
     }
 
-    private DatagramChannel open(InetAddress address) throws IOException {
-        DatagramChannel channel = DatagramChannel.open();
-        try {
-            channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
-            channel.setOption(StandardSocketOptions.SO_REUSEADDR, isCatchAll(address));
-            channel.bind(new InetSocketAddress(address, udpAddress.getPort()));
-            channel.configureBlocking(false);
-            channel.register(selector, SelectionKey.OP_READ);
-            if (lastChannel.isEmpty()) {
-                lastChannel = Optional.of(channel);
-                udpAddress = new UdpAddress(address, ((InetSocketAddress) channel.getLocalAddress()).getPort());
-            }
-            return channel;
-        } catch (UnsupportedAddressTypeException e) {
-            channel.close();
-            throw new IOException("this machine or its Java runtime does not support IPv6", e);
-        } catch (ClosedSelectorException e) {
-            channel.close();
-            throw new ClosedChannelException();
-        } catch (IOException | RuntimeException e) {
-            channel.close();
-            throw e;
-        }
-    }
-
-    private static boolean close(DatagramChannel channel) {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            LOG.debug("snmp: a channel cannot be closed: {}", e.toString());
-        }
-        return true;
+    /** Sets what answers the datagrams that are not SNMP; it returns empty for all others. Must be called before {@link #listen}. */
+    void setInterceptor(Function<byte[], Optional<byte[]>> replies) {
+        interceptor = replies;
     }
 
     /** Sets a task that the thread of this socket runs periodically. Must be called before {@link #listen}. */
-    void setPeriodicTask(Duration time, Runnable task) {
-        taskIntervalNanos = time.toNanos();
+    void setPeriodicTask(Supplier<Duration> interval, Runnable task) {
+        taskInterval = interval;
         periodicTask = task;
     }
 
@@ -205,12 +152,15 @@ final class Socket extends UdpTransportMapping {
             }
         }
         selector.close();
-        listenAt(List.of());
+        synchronized (ports) {
+            ports.values().forEach(channels -> channels.listenAt(List.of()));
+            ports.clear();
+        }
     }
 
     private void run() {
         ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_MESSAGE_BYTES);
-        long next = System.nanoTime() + taskIntervalNanos;
+        long next = System.nanoTime() + taskInterval.get().toNanos();
         while (listening) {
             try {
                 selector.select(Math.max(1, (next - System.nanoTime()) / 1_000_000));
@@ -219,7 +169,7 @@ final class Socket extends UdpTransportMapping {
                 }
                 selector.selectedKeys().clear();
                 if (System.nanoTime() - next >= 0) {
-                    next = System.nanoTime() + taskIntervalNanos;
+                    next = System.nanoTime() + taskInterval.get().toNanos();
                     periodicTask.run();
                 }
             } catch (ClosedSelectorException e) {
@@ -251,7 +201,12 @@ final class Socket extends UdpTransportMapping {
         var reference = new TransportStateReference(
                 this, from, null, SecurityLevel.undefined, SecurityLevel.undefined, false, this);
         try {
-            fireProcessMessage(from, ByteBuffer.wrap(message), reference);
+            Optional<byte[]> reply = interceptor.apply(message);
+            if (reply.isPresent()) {
+                sendMessage(from, reply.get(), reference, 0, 0);
+            } else {
+                fireProcessMessage(from, ByteBuffer.wrap(message), reference);
+            }
         } catch (Throwable e) { // one message must not end the agent's thread
             if (shouldLogFailure()) {
                 LOG.warn(

@@ -28,7 +28,11 @@ class AgentEnginesIT {
         var access = new Principals(USERS, Optional.empty());
         var address = new ListenAddress("127.0.0.1", OptionalInt.of(0));
         var identity = new EngineIdentity(EngineIdentity.idOf("web-1"), 1);
-        try (var agent = Agent.open(address, access, identity, new Agent.Host("test", Thread::new, problems -> {}));
+        try (var agent = Agent.open(
+                        address,
+                        access,
+                        identity,
+                        new Agent.Host("test", Thread::new, problems -> {}, Optional.empty()));
                 var client = Session.open(
                         "127.0.0.1", new EngineIdentity(EngineIdentity.idOf("x"), 1), USERS, Thread::new)) {
             for (int i = 0; i < INVALID_ENGINES; i++) {

@@ -30,7 +30,7 @@ class SocketIT {
         var socket = new Socket(0, Thread::new);
         try {
             assertEquals(0, socket.listenAt(addresses).size());
-            socket.setPeriodicTask(Duration.ofMillis(10), () -> socket.listenAt(addresses));
+            socket.setPeriodicTask(() -> Duration.ofMillis(10), () -> socket.listenAt(addresses));
             socket.addTransportListener(new Echo(socket));
             socket.listen();
             int port = socket.getListenAddress().getPort();

@@ -27,6 +27,7 @@ final class HttpPort {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPort.class);
     private static final String USERS = "awa.jmx.users.";
     private static final String PASSWORD = ".password";
+    private static final int FIRST_UNPRIVILEGED_PORT = 1024;
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
     private final ExtensionContext context;
@@ -115,10 +116,22 @@ final class HttpPort {
         }
     }
 
+    /** The C library may translate the message. Where any port of the address can be bound, an unprivileged one fails only if it is in use. */
+    private boolean isInUse(String message) {
+        if (message.contains("in use")) {
+            return true;
+        }
+        try (var any = new ServerSocket(0, 1, InetAddress.getByName(bind))) {
+            return any.isBound() && port >= FIRST_UNPRIVILEGED_PORT;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private StartException failure(IOException e) {
         String address = Node.address(bind, port);
         String message = String.valueOf(e.getMessage());
-        if (e instanceof BindException && message.contains("in use")) {
+        if (e instanceof BindException && isInUse(message)) {
             return new StartException(
                     Reason.PORT_IN_USE,
                     "awa.http.port: " + address + " is in use; stop the other process, or configure another port",
@@ -128,7 +141,8 @@ final class HttpPort {
             return new StartException(
                     Reason.NOT_YET,
                     "awa.http.bind: " + bind + " is currently not an address of this machine (" + message
-                            + "); restart when the network is up, or configure another address",
+                            + "); " + (context.isEmbedded() ? "wait until" : "restart when")
+                            + " the network is up, or configure another address",
                     e);
         }
         return new StartException(
