@@ -193,6 +193,48 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- For OlderLibrariesIT: the oldest supported version of each library, and one that is too old. -->
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>older</id>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/older</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.snmp4j</groupId>
+                      <artifactId>snmp4j</artifactId>
+                      <version>2.8.18</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.snmp4j</groupId>
+                      <artifactId>snmp4j</artifactId>
+                      <version>3.5.0</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.httpcomponents.core5</groupId>
+                      <artifactId>httpcore5</artifactId>
+                      <version>5.2.5</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.httpcomponents.core5</groupId>
+                      <artifactId>httpcore5</artifactId>
+                      <version>5.3</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

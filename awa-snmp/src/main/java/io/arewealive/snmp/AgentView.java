@@ -7,12 +7,20 @@ import io.arewealive.snmp.agent.EngineIdentity;
 import io.arewealive.snmp.mib.AwaMib;
 import io.arewealive.snmp.trap.Notifier;
 import io.arewealive.spi.ExtensionContext;
+import io.arewealive.status.Problem;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Exposes one instance through an SNMP agent, and sends notifications about it. */
 final class AgentView implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AgentView.class);
 
     private final Awa awa;
     private final String cluster;
@@ -41,6 +49,14 @@ final class AgentView implements AutoCloseable {
         var views = new LatestView(awa, new NewestEvents(awa.events()), clock);
         EngineIdentity identity =
                 EngineFile.next(context.directory(), awa.id().toString().replace("-", ""), clock.instant());
+        boolean hasReceivers = !settings.receivers().isEmpty();
+        Optional<Problem> unsent = hasReceivers ? Snmp4jVersion.problemOfNotifications(node) : Optional.empty();
+        Consumer<List<Problem>> problemListener = problems -> context.reportProblems(
+                Stream.concat(problems.stream(), unsent.stream()).toList());
+        unsent.ifPresent(problem -> {
+            LOG.warn("snmp: {}; {}", problem.message(), problem.remedy());
+            problemListener.accept(List.of());
+        });
         shared.join(
                 () -> Agent.open(
                         settings.address(),
@@ -49,27 +65,41 @@ final class AgentView implements AutoCloseable {
                         new Agent.Host(
                                 node,
                                 work -> context.thread("awa-snmp-" + node, work),
-                                context::reportProblems,
+                                problemListener,
                                 context.isEmbedded()
                                         ? Optional.of(new Agent.EmbeddedNode(views, clock))
                                         : Optional.empty())),
                 cluster,
                 mib,
                 views);
-        if (!settings.receivers().isEmpty()) {
-            var opened = Notifier.open(
-                    awa,
-                    new Notifier.Source(mib, views),
-                    new Notifier.Sender(
-                            settings.address().host(),
-                            identity,
-                            settings.principals().users()),
-                    settings.receivers(),
-                    clock.instant(),
-                    (name, work) -> context.thread("awa-snmp-" + name + "-" + node, work));
-            notifier = Optional.of(opened);
-            awa.addListener(opened);
+        try {
+            if (hasReceivers && unsent.isEmpty()) {
+                openNotifier(context, settings, new Notifier.Source(mib, views), identity, clock);
+            }
+        } catch (RuntimeException | Error e) {
+            close(); // otherwise the agent would outlive its node
+            throw e;
         }
+    }
+
+    private void openNotifier(
+            ExtensionContext context,
+            SnmpSettings settings,
+            Notifier.Source source,
+            EngineIdentity identity,
+            InstantSource clock) {
+        var opened = Notifier.open(
+                awa,
+                source,
+                new Notifier.Sender(
+                        settings.address().host(),
+                        identity,
+                        settings.principals().users()),
+                settings.receivers(),
+                clock.instant(),
+                (name, work) -> context.thread("awa-snmp-" + name + "-" + node, work));
+        notifier = Optional.of(opened);
+        awa.addListener(opened);
     }
 
     @Override

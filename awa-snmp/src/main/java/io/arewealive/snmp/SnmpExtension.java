@@ -32,11 +32,15 @@ public final class SnmpExtension implements NodeExtension {
      * Opens the agent.
      *
      * @throws io.arewealive.config.ConfigException if the settings are invalid
-     * @throws io.arewealive.StartException in the launcher, if the agent cannot use its port; that of an embedded instance waits for it
+     * @throws io.arewealive.StartException if SNMP4J is too old; in the launcher also if the agent cannot use its port; that of an embedded instance waits for it
      */
     @Override
     public AutoCloseable open(ExtensionContext context) {
-        return isEnabled(context) ? AgentView.open(context, SettingsReader.read(context)) : () -> {};
+        if (!isEnabled(context)) {
+            return () -> {};
+        }
+        Snmp4jVersion.requireAgent();
+        return AgentView.open(context, SettingsReader.read(context));
     }
 
     private static boolean isEnabled(ExtensionSettings settings) {

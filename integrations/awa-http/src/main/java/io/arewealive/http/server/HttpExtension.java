@@ -23,6 +23,10 @@ public final class HttpExtension implements NodeExtension {
     /** @throws io.arewealive.StartException if the port cannot be opened */
     @Override
     public AutoCloseable open(ExtensionContext context) {
-        return context.setting("awa.http.port").isPresent() ? HttpPort.open(context) : () -> {};
+        if (context.setting("awa.http.port").isEmpty()) {
+            return () -> {};
+        }
+        HttpCoreVersion.require();
+        return HttpPort.open(context);
     }
 }
