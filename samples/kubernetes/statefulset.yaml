@@ -94,8 +94,11 @@ spec:
               value: health,prometheus,awa
             # A pod that the cluster refuses is not ready. One without a quorum is, or it would block the rollout that restores the quorum.
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
-              value: readinessState,awa
+              value: readinessState,awa,awaJoin
             - name: MANAGEMENT_HEALTH_AWA_ENABLED
+              value: "true"
+            # A pod with an empty volume is not ready until it has joined, so the disruption budget keeps a drain from taking the next one.
+            - name: MANAGEMENT_HEALTH_AWAJOIN_ENABLED
               value: "true"
             # Outlasts the pauses under a CPU limit. The tasks of a pod that is killed or hangs move only after this time.
             - name: AWA_LEASE

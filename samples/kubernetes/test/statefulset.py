@@ -27,6 +27,9 @@ def pod_without_volume_rejoins() -> None:
     uid = sample.kubectl("get pod orders-1 -o jsonpath={.metadata.uid}")
     sample.kubectl("delete pod orders-1 --wait=false")  # kubectl may otherwise wait for the successor of that name
     wait("the pod is gone", lambda: uid not in sample.kubectl("get pods -o json"))
+    wait("its successor is ready", lambda: "orders-1" in sample.pods() and "1/1" in sample.kubectl("get pod orders-1"))
+    status = sample.actuator("orders-1", "awa")
+    assert status["synced"] and "orders-1" in status["voters"], status
     sample.apply("rollout status statefulset/orders")
     assert [name for name, identity in identities().items() if identity != before[name]] == ["orders-1"]
 

@@ -52,6 +52,17 @@ public interface Awa extends Cluster, AutoCloseable {
         return new LocalState(status().synced() ? LocalState.Phase.RUNNING : LocalState.Phase.JOINING);
     }
 
+    /**
+     * Returns whether this node started without the data of its cluster, and cannot stand in for another node yet. A readiness probe that waits
+     * for this keeps a platform from stopping the next node too early. Never blocks.
+     *
+     * <p>The wait ends when the node has caught up and has become a voter; a node that gets no vote waits 10 s for one. It also ends after five
+     * minutes in which no node with a quorum has answered, so that a broken cluster does not take the service down. It never begins again.
+     */
+    default boolean awaitsFirstJoin() {
+        return false;
+    }
+
     /** Runs a job once per due time on one node; see {@link Failover#schedule(String, Schedule, ScheduledTask)}. */
     default Registration schedule(String name, Schedule schedule, ScheduledTask task) {
         return failover().schedule(name, schedule, task);

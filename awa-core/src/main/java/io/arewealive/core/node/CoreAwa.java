@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Implements the part of the public API that is only available within the JVM of the node. Contains no logic. */
@@ -38,6 +39,7 @@ final class CoreAwa extends CoreCluster implements Awa {
     private final Wording wording;
     private final CommandDispatcher.KeyOperations keys;
     private final Supplier<LocalState> localState;
+    private final BooleanSupplier awaitsFirstJoin;
     private final boolean failFast;
     private final Runnable closing;
 
@@ -49,6 +51,7 @@ final class CoreAwa extends CoreCluster implements Awa {
             NodeRequests requests,
             EventBus bus,
             Supplier<LocalState> localState,
+            BooleanSupplier awaitsFirstJoin,
             boolean failFast,
             Runnable closing) {
         super(sources, commands, false);
@@ -60,6 +63,7 @@ final class CoreAwa extends CoreCluster implements Awa {
         this.wording = commands.wording();
         this.keys = sources.dispatch().keys();
         this.localState = localState;
+        this.awaitsFirstJoin = awaitsFirstJoin;
         this.failFast = failFast;
         this.closing = closing;
     }
@@ -72,6 +76,11 @@ final class CoreAwa extends CoreCluster implements Awa {
     @Override
     public LocalState localState() {
         return localState.get();
+    }
+
+    @Override
+    public boolean awaitsFirstJoin() {
+        return awaitsFirstJoin.getAsBoolean();
     }
 
     @Override

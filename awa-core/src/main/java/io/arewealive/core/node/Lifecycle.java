@@ -2,6 +2,7 @@ package io.arewealive.core.node;
 
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.status.LocalState.Phase;
+import java.util.Optional;
 
 /** Tracks the phase of a node. Thread-safe. */
 final class Lifecycle {
@@ -9,12 +10,23 @@ final class Lifecycle {
     private volatile boolean hasJoined;
     private volatile boolean isStopping;
     private volatile boolean hasFailed;
+    private volatile Optional<FirstJoin> firstJoin = Optional.empty();
+
+    /** Called before the loop starts. */
+    void starting(FirstJoin join) {
+        firstJoin = Optional.of(join);
+    }
 
     /** Called by the loop with every snapshot that it publishes. */
     void published(NodeSnapshot snapshot) {
         if (snapshot.joined()) {
             hasJoined = true;
         }
+        firstJoin.ifPresent(join -> join.published(snapshot));
+    }
+
+    boolean awaitsFirstJoin() {
+        return firstJoin.map(FirstJoin::isPending).orElse(true);
     }
 
     boolean hasJoined() {

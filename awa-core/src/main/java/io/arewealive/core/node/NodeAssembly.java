@@ -275,6 +275,7 @@ final class NodeAssembly {
         Channel channel = opened.channel();
         Optional<UUID> cluster = opened.cluster();
         Node self = opened.machineSetup().self(data.identity().node(), channel.port());
+        lifecycle.starting(new FirstJoin(data.identity().clusterId().isPresent(), System.nanoTime()));
         RecoveredState recovered = cluster.isPresent() ? opened.log().recovered() : RecoveredState.empty();
         var machine = new NodeMachine(opened.machineSetup().setup(self, data), cluster, recovered, random, clock.get())
                 .inEpoch(data.identity().epoch());
@@ -479,6 +480,7 @@ final class NodeAssembly {
                         snapshots.age(),
                         keys.map(ClusterKeys::expiry),
                         data.path()),
+                lifecycle::awaitsFirstJoin,
                 plan.failFast(),
                 closeSequence);
     }

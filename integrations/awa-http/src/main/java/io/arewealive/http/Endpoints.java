@@ -40,7 +40,7 @@ final class Endpoints implements StatusHandler {
             default ->
                 Response.text(
                         404,
-                        "not found; the paths are /, /status.json, /metrics, /health, /ready, /master, /leadership/NAME and /package/NAME");
+                        "not found; the paths are /, /status.json, /metrics, /health, /ready, /joined, /master, /leadership/NAME and /package/NAME");
         };
     }
 

@@ -14,10 +14,11 @@ record Probes(Awa awa) {
 
     private static final String HEALTH = "/health";
     private static final String READY = "/ready";
+    private static final String JOINED = "/joined";
     private static final String MASTER = "/master";
     private static final String LEADERSHIP = "/leadership/";
     private static final String PACKAGE = "/package/";
-    private static final Set<String> WITHOUT_NAME = Set.of(HEALTH, READY, MASTER);
+    private static final Set<String> WITHOUT_NAME = Set.of(HEALTH, READY, JOINED, MASTER);
     private static final Set<String> NEEDS_QUORUM = Set.of("majority", "majority=", "majority=true");
 
     static boolean isProbe(String path) {
@@ -35,6 +36,7 @@ record Probes(Awa awa) {
         return switch (path) {
             case HEALTH -> failure(awa.localState()).map(Probes::no).orElseGet(() -> yes("alive"));
             case READY -> readiness(request);
+            case JOINED -> awa.awaitsFirstJoin() ? no("waits for its first join") : yes("waits for no first join");
             default -> leadership(LeadershipStatus.MASTER);
         };
     }

@@ -19,37 +19,56 @@ class ActuatorConfiguration {
     private static final String HEALTH_ENABLED =
             "${management.health.awa.enabled:${management.health.defaults.enabled:true}}";
 
+    /** Off by default, because each indicator also counts for the health of the whole application. */
+    private static final String JOIN_ENABLED = "${management.health.awajoin.enabled:false}";
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-    @ConditionalOnExpression(HEALTH_ENABLED)
     static class Boot3Health {
 
         @Bean
+        @ConditionalOnExpression(HEALTH_ENABLED)
         @ConditionalOnMissingBean(name = "awaHealthIndicator")
         org.springframework.boot.actuate.health.HealthIndicator awaHealthIndicator(Optional<Awa> awa) {
-            return () -> {
-                NodeHealth health = awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED);
-                return org.springframework.boot.actuate.health.Health.status(health.status())
-                        .withDetails(health.details())
-                        .build();
-            };
+            return () -> convert(awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED));
+        }
+
+        @Bean
+        @ConditionalOnExpression(JOIN_ENABLED)
+        @ConditionalOnMissingBean(name = "awaJoinHealthIndicator")
+        org.springframework.boot.actuate.health.HealthIndicator awaJoinHealthIndicator(Optional<Awa> awa) {
+            return () -> convert(awa.map(NodeHealth::ofFirstJoin).orElse(NodeHealth.DISABLED));
+        }
+
+        private static org.springframework.boot.actuate.health.Health convert(NodeHealth health) {
+            return org.springframework.boot.actuate.health.Health.status(health.status())
+                    .withDetails(health.details())
+                    .build();
         }
     }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
-    @ConditionalOnExpression(HEALTH_ENABLED)
     static class Boot4Health {
 
         @Bean
+        @ConditionalOnExpression(HEALTH_ENABLED)
         @ConditionalOnMissingBean(name = "awaHealthIndicator")
         org.springframework.boot.health.contributor.HealthIndicator awaHealthIndicator(Optional<Awa> awa) {
-            return () -> {
-                NodeHealth health = awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED);
-                return org.springframework.boot.health.contributor.Health.status(health.status())
-                        .withDetails(health.details())
-                        .build();
-            };
+            return () -> convert(awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED));
+        }
+
+        @Bean
+        @ConditionalOnExpression(JOIN_ENABLED)
+        @ConditionalOnMissingBean(name = "awaJoinHealthIndicator")
+        org.springframework.boot.health.contributor.HealthIndicator awaJoinHealthIndicator(Optional<Awa> awa) {
+            return () -> convert(awa.map(NodeHealth::ofFirstJoin).orElse(NodeHealth.DISABLED));
+        }
+
+        private static org.springframework.boot.health.contributor.Health convert(NodeHealth health) {
+            return org.springframework.boot.health.contributor.Health.status(health.status())
+                    .withDetails(health.details())
+                    .build();
         }
     }
 

@@ -20,6 +20,11 @@ record NodeHealth(String status, Map<String, Object> details) {
     /** Spring refuses to start if a health group names an indicator that does not exist. */
     static final NodeHealth DISABLED = new NodeHealth("UNKNOWN", Map.of("enabled", false));
 
+    /** Returns the result of the indicator {@code awaJoin}. */
+    static NodeHealth ofFirstJoin(Awa awa) {
+        return new NodeHealth(awa.awaitsFirstJoin() ? "OUT_OF_SERVICE" : "UP", Map.of());
+    }
+
     static NodeHealth of(Awa awa) {
         ClusterStatus cluster = awa.status();
         Optional<String> refusal = awa.refusal();

@@ -42,6 +42,12 @@ class MetadataTest {
                         "Whether to enable the health indicator of AWA.")
                 .add("defaultValue", true);
 
+        JsonObjectBuilder join = property(
+                        "management.health.awajoin.enabled",
+                        "java.lang.Boolean",
+                        "Whether to enable the health indicator awaJoin, which is out of service until a node without data has joined.")
+                .add("defaultValue", false);
+
         JsonObjectBuilder access = property(
                         "management.endpoint.awa.access",
                         "org.springframework.boot.actuate.endpoint.Access",
@@ -50,7 +56,7 @@ class MetadataTest {
 
         check(
                 "META-INF/spring-configuration-metadata.json",
-                Stream.concat(settings, Stream.of(enabled, health, access))
+                Stream.concat(settings, Stream.of(enabled, health, join, access))
                         .map(property -> "  " + property.build())
                         .distinct()
                         .collect(Collectors.joining(",\n", "{\"properties\": [\n", "\n]}\n")));

@@ -122,7 +122,7 @@ public final class ExtensionKeys {
                 KeySpec.of(
                                 "awa.http.public-probes",
                                 ValueTypes.flag(),
-                                "Whether /health, /ready, /master, /leadership and /package respond to other hosts without a password.")
+                                "Whether /health, /ready, /joined, /master, /leadership and /package respond to other hosts without a password.")
                         .defaultsTo("false")
                         .forModule(HTTP));
     }

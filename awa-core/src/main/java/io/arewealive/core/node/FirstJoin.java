@@ -1,0 +1,71 @@
+package io.arewealive.core.node;
+
+import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Role;
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/** Decides {@link io.arewealive.Awa#awaitsFirstJoin} from the snapshots of the loop. Any thread may read the result. */
+final class FirstJoin {
+
+    private static final long VOTE_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long ANSWER_TIMEOUT_NANOS = Duration.ofMinutes(5).toNanos();
+
+    private final boolean hadCluster;
+    private long answeredNanos;
+    private OptionalLong caughtUpNanos = OptionalLong.empty();
+    private volatile boolean isPending = true;
+
+    /** @param hadCluster whether the data directory belonged to a cluster at the start */
+    FirstJoin(boolean hadCluster, long startNanos) {
+        this.hadCluster = hadCluster;
+        this.answeredNanos = startNanos;
+    }
+
+    /**
+     * What a snapshot says about the join.
+     *
+     * @param hasRow whether this node has applied the log up to its own admission
+     * @param isAnswered whether a node with a quorum replicates to this one, or refuses it
+     */
+    record Progress(boolean hasRow, boolean isCaughtUp, boolean votes, boolean isAnswered) {
+
+        static Progress of(NodeSnapshot snapshot) {
+            ClusterStatus status = snapshot.status();
+            return new Progress(
+                    snapshot.table().nodes().stream().anyMatch(node -> node.id().equals(status.viewerId())),
+                    snapshot.joined(),
+                    status.nodes().stream() // by id, because the voter that this node replaces has the same name
+                            .filter(node -> node.id().equals(status.viewerId()))
+                            .anyMatch(node -> node.role() != Role.NONE && node.role() != Role.OBSERVER),
+                    status.quorum() || snapshot.refusal().isPresent());
+        }
+    }
+
+    boolean isPending() {
+        return isPending;
+    }
+
+    /** Called by the loop with every snapshot that it publishes. */
+    void published(NodeSnapshot snapshot) {
+        if (isPending) {
+            update(Progress.of(snapshot), snapshot.publishedNanos());
+        }
+    }
+
+    void update(Progress progress, long nowNanos) {
+        if (progress.isAnswered()) {
+            answeredNanos = nowNanos;
+        }
+        if (progress.isCaughtUp() && caughtUpNanos.isEmpty()) {
+            caughtUpNanos = OptionalLong.of(nowNanos);
+        }
+        boolean hasKeptItsData = hadCluster && progress.hasRow();
+        boolean hasJoined = caughtUpNanos.isPresent()
+                && (progress.votes() || nowNanos - caughtUpNanos.getAsLong() >= VOTE_TIMEOUT_NANOS);
+        if (hasKeptItsData || hasJoined || nowNanos - answeredNanos >= ANSWER_TIMEOUT_NANOS) {
+            isPending = false;
+        }
+    }
+}
