@@ -30,14 +30,18 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       # The loss of one host or zone should not take all instances with it. Pods of the former release do not count.
+      # A spread constraint for hosts would have no effect on nodes that lack the label of the one for zones.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app: orders
+                matchLabelKeys: [pod-template-hash]
       topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: orders
-          matchLabelKeys: [pod-template-hash]
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
@@ -45,6 +49,7 @@ spec:
             matchLabels:
               app: orders
           matchLabelKeys: [pod-template-hash]
+      # A database proxy must outlast the service: add it as a native sidecar (database-proxy.yaml), or set AWA_DISCOVERY_QUORUM=database.
       containers:
         - name: orders
           image: orders:1.0

@@ -41,21 +41,23 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       # The loss of one host or zone must not take two instances with it.
+      # A spread constraint for hosts would have no effect on nodes that lack the label of the one for zones.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app: orders
       topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: orders
-          matchLabelKeys: [controller-revision-hash]
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
               app: orders
-          matchLabelKeys: [controller-revision-hash]
       containers:
         - name: orders
           image: orders:1.0
