@@ -110,7 +110,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- These tests run with Spring Boot 3. HostApplicationIT also covers version 4. -->
+          <!-- These tests run with Spring Boot 3. HostApplicationIT also covers 4.0 and the newest release. -->
           <classpathDependencyExcludes>org.springframework.boot:spring-boot-health</classpathDependencyExcludes>
           <systemPropertyVariables>
             <test.version>${project.version}</test.version>

@@ -17,6 +17,8 @@
 
   <properties>
     <awa.module>io.arewealive.samples.spring</awa.module>
+    <!-- The newest release. The starter itself is compiled against the oldest one that it supports. -->
+    <spring-boot.version>4.2.0</spring-boot.version>
   </properties>
 
   <dependencies>

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SpringBootIT {
 
     /** The Spring Boot versions, each with the EclipseLink version for its Jakarta Persistence. */
-    private static final Map<String, String> ECLIPSELINK = Map.of("3.5.16", "4.0.9", "4.1.2", "5.0.1");
+    private static final Map<String, String> ECLIPSELINK = Map.of("3.5.16", "4.0.9", "4.2.0", "5.0.1");
 
     private static final Path SOURCES = Path.of("src/test/resources/spring-boot");
     private static final Path JARS = Path.of("target/awa/lib");

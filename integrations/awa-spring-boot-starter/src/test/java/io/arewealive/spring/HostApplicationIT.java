@@ -17,6 +17,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,15 +34,22 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A service with its own Hibernate, HikariCP, Logback and Actuator, in one process with Spring Boot 3.5 and one with 4. */
+/** A service with its own Hibernate, HikariCP, Logback and Actuator, with Spring Boot 3.5, 4.0 and the newest release. */
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
 class HostApplicationIT {
 
     private static final String BOOT_3 = "3.5.16";
-    private static final String BOOT_4 = "4.2.0";
+    private static final String BOOT_4 = "4.0.10";
+    private static final String NEWEST = "4.2.0";
+    private static final String SECURED = "secured";
+    private static final String EXPOSURE = "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE";
+    private static final String RUN_JOB = "awa/jobs/report/run";
+    private static final String OPERATOR =
+            "Basic " + Base64.getEncoder().encodeToString("user:secret".getBytes(StandardCharsets.UTF_8));
     private static final Map<String, Path> JARS = new HashMap<>();
 
     private final List<Process> processes = new ArrayList<>();
@@ -68,6 +76,8 @@ class HostApplicationIT {
                     .toURL()
                     .openConnection();
             connection.setRequestMethod(method);
+            connection.setRequestProperty("Accept", "*/*"); // as curl does; a browser is sent to the login page
+            connection.setRequestProperty("Authorization", OPERATOR); // ignored without Spring Security
             return connection.getResponseCode();
         }
 
@@ -80,6 +90,15 @@ class HostApplicationIT {
                     .until(() -> actuator("health"), health -> health.contains(text));
         }
 
+        void awaitJob() {
+            awaiting()
+                    .atMost(Duration.ofMinutes(3))
+                    .failFast(() -> assertTrue(process.isAlive(), Files.readString(log)))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .pollInterval(Duration.ofMillis(200))
+                    .until(() -> statusOf("GET", "awa/jobs/report") == 200);
+        }
+
         String awaitExit() throws IOException, InterruptedException {
             assertTrue(process.waitFor(3, TimeUnit.MINUTES));
             return Files.readString(log);
@@ -88,9 +107,10 @@ class HostApplicationIT {
 
     @BeforeAll
     static void build(@TempDir Path projects) throws Exception {
-        for (String version : List.of(BOOT_3, BOOT_4)) {
+        for (String version : List.of(BOOT_3, BOOT_4, NEWEST)) {
             JARS.put(version, new HostBuild(projects).jar(version));
         }
+        JARS.put(SECURED, new HostBuild(projects.resolve(SECURED)).securedJar(NEWEST));
     }
 
     @BeforeEach
@@ -119,20 +139,21 @@ class HostApplicationIT {
     void listedInstancesLeaveDatabaseUntouched() throws Exception {
         String port = Integer.toString(Ports.free());
 
-        handOver(Map.of("AWA_FIRST", "true", "AWA_NODE_PORT", port), Map.of("AWA_JOIN", "127.0.0.1:" + port));
+        handOver(NEWEST, Map.of("AWA_FIRST", "true", "AWA_NODE_PORT", port), Map.of("AWA_JOIN", "127.0.0.1:" + port));
 
         assertEquals(List.of("NOTE"), tables());
     }
 
-    @Test
-    void instancesFindEachOtherThroughDataSource() throws Exception {
-        handOver(Map.of(), Map.of());
+    @ParameterizedTest
+    @ValueSource(strings = {BOOT_4, NEWEST})
+    void instancesFindEachOtherThroughDataSource(String version) throws Exception {
+        handOver(version, Map.of(), Map.of());
 
         assertFalse(tables().contains("AWA_EVENTS"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {BOOT_3, BOOT_4})
+    @ValueSource(strings = {BOOT_3, BOOT_4, NEWEST})
     void explainsInvalidVariable(String version) throws Exception {
         String log = start(version, "invalid", Map.of("AWA_LEASE", "soon")).awaitExit();
 
@@ -140,22 +161,82 @@ class HostApplicationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {BOOT_3, BOOT_4})
+    @ValueSource(strings = {BOOT_3, BOOT_4, NEWEST})
     void endpointChangesNothingUnlessAllowed(String version) throws Exception {
-        String exposure = "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE";
-        Instance reading = start(version, "reading", Map.of(exposure, "*"));
+        Instance reading = start(version, "reading", Map.of(EXPOSURE, "*"));
         Instance writing =
-                start(version, "writing", Map.of(exposure, "*", "MANAGEMENT_ENDPOINT_AWA_ACCESS", "unrestricted"));
+                start(version, "writing", Map.of(EXPOSURE, "*", "MANAGEMENT_ENDPOINT_AWA_ACCESS", "unrestricted"));
         reading.awaitHealth("\"online\":2");
         writing.awaitHealth("\"report\":");
 
-        assertEquals(404, reading.statusOf("POST", "awa/jobs/report/run"));
-        assertEquals(200, writing.statusOf("POST", "awa/jobs/report/run"));
+        assertEquals(404, reading.statusOf("POST", RUN_JOB));
+        assertEquals(200, writing.statusOf("POST", RUN_JOB));
 
         awaiting().until(() -> reading.actuator("awa/jobs/report").contains("\"outcome\":\"done\""));
         assertEquals(
                 1, query("SELECT id FROM note WHERE content LIKE 'report%'").size());
         assertEquals("{\"locks\":[]}", reading.actuator("awa/locks"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        BOOT_3 + ", MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT=true, 200",
+        NEWEST + ", MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT=true, 200",
+        NEWEST + ", MANAGEMENT_ENDPOINTS_ACCESS_DEFAULT=unrestricted, 200",
+        NEWEST + ", MANAGEMENT_ENDPOINTS_ACCESS_DEFAULT=unrestricted MANAGEMENT_ENDPOINT_AWA_ACCESS=read-only, 404"
+    })
+    void globalPropertiesOfActuatorMakeEndpointWritable(String version, String settings, int status) throws Exception {
+        Map<String, String> variables = new HashMap<>(Map.of(EXPOSURE, "*"));
+        for (String setting : settings.split(" ", -1)) {
+            variables.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+        }
+        Instance instance = start(version, "global", variables);
+        instance.awaitJob();
+
+        assertEquals(status, instance.statusOf("POST", RUN_JOB));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"default, 401", "exempt, 200"})
+    void springSecurityRejectsPostWithoutCsrfToken(String profile, int status) throws Exception {
+        Instance instance = start(
+                SECURED,
+                "secured",
+                Map.of(
+                        EXPOSURE,
+                        "*",
+                        "MANAGEMENT_ENDPOINT_AWA_ACCESS",
+                        "unrestricted",
+                        "SPRING_SECURITY_USER_PASSWORD",
+                        "secret",
+                        "SPRING_PROFILES_ACTIVE",
+                        profile));
+        instance.awaitJob();
+
+        assertEquals(status, instance.statusOf("POST", RUN_JOB));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BOOT_3, NEWEST})
+    void readinessWaitsForFirstJoin(String version) throws Exception {
+        String port = Integer.toString(Ports.free());
+        Instance joining = start(
+                version,
+                "joining",
+                Map.of(
+                        "AWA_JOIN", "127.0.0.1:" + port,
+                        "MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED", "true",
+                        "MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE", "readinessState,awa,awaJoin",
+                        "MANAGEMENT_HEALTH_AWAJOIN_ENABLED", "true"));
+        awaiting()
+                .atMost(Duration.ofMinutes(3))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> joining.statusOf("GET", "health/readinessState") == 200);
+        assertEquals(503, joining.statusOf("GET", "health/readiness"));
+
+        start(version, "first", Map.of("AWA_FIRST", "true", "AWA_NODE_PORT", port));
+
+        awaiting().atMost(Duration.ofMinutes(3)).until(() -> joining.statusOf("GET", "health/readiness") == 200);
     }
 
     @Test
@@ -169,10 +250,11 @@ class HostApplicationIT {
                 bom);
     }
 
-    private void handOver(Map<String, String> oldVariables, Map<String, String> newVariables) throws Exception {
+    private void handOver(String newVersion, Map<String, String> oldVariables, Map<String, String> newVariables)
+            throws Exception {
         Instance old = start(BOOT_3, "old", oldVariables);
         old.awaitHealth("\"application\":\"old\",\"inbox\":\"old\"");
-        Instance next = start(BOOT_4, "new", newVariables);
+        Instance next = start(newVersion, "new", newVariables);
         for (Instance instance : List.of(old, next)) {
             instance.awaitHealth("\"online\":2");
             instance.awaitHealth("\"db\":");

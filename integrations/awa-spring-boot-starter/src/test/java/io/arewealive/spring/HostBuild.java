@@ -16,6 +16,18 @@ record HostBuild(Path directory) {
 
     /** Returns the executable jar for a version of Spring Boot. */
     Path jar(String springBoot) throws IOException, InterruptedException {
+        return build(springBoot, "spring-boot-starter");
+    }
+
+    /** Like {@link #jar}, with Spring Security. */
+    Path securedJar(String springBoot) throws IOException, InterruptedException {
+        copy(
+                SOURCES.resolve("Security.java"),
+                directory.resolve(springBoot + "/src/main/java/com/example/Security.java"));
+        return build(springBoot, "spring-boot-starter-security");
+    }
+
+    private Path build(String springBoot, String starter) throws IOException, InterruptedException {
         Path project = directory.resolve(springBoot);
         copy(SOURCES.resolve("Shop.java"), project.resolve("src/main/java/com/example/Shop.java"));
         copy(SOURCES.resolve("application.properties"), project.resolve("src/main/resources/application.properties"));
@@ -23,6 +35,7 @@ record HostBuild(Path directory) {
                 project.resolve("pom.xml"),
                 Files.readString(SOURCES.resolve("pom.xml"))
                         .replace("@spring-boot@", springBoot)
+                        .replace("@starter@", starter)
                         .replace("@awa@", VERSION));
         Path log = project.resolve("log");
         Process maven = new ProcessBuilder("mvn", "-B", "-q", "package", "-Dmaven.repo.local=" + repository(project))
