@@ -47,5 +47,5 @@ open module io.arewealive.core {
             io.arewealive.core.failover.hook.ScriptDriver.Provider,
             io.arewealive.core.failover.hook.WebhookDriver.Provider;
     provides io.arewealive.core.settings.ProbeCatalogue with
-            io.arewealive.core.monitoring.probe.BuiltInProbes;
+            io.arewealive.core.fleet.probe.BuiltInProbes;
 }

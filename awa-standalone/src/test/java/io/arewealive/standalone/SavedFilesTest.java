@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.check.CheckTerms;
-import io.arewealive.core.monitoring.check.CheckDefinition;
+import io.arewealive.core.fleet.check.CheckDefinition;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.clustd.ClustdFile;

@@ -6,7 +6,7 @@ import io.arewealive.ask.Questions;
 import io.arewealive.ask.Requests;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.lock.StoredLock;
-import io.arewealive.core.monitoring.command.CommandDispatcher;
+import io.arewealive.core.fleet.command.CommandDispatcher;
 import io.arewealive.core.network.requests.NodeRequests;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.remedy.Wording;

@@ -3,7 +3,7 @@ package io.arewealive.core.node;
 import io.arewealive.check.CheckRun;
 import io.arewealive.check.CheckTerms;
 import io.arewealive.check.Checks;
-import io.arewealive.core.monitoring.check.CheckService;
+import io.arewealive.core.fleet.check.CheckService;
 import java.time.Duration;
 
 /** Implements the checks of the public API for one author. Contains no logic. */

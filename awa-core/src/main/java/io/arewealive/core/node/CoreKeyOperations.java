@@ -1,6 +1,6 @@
 package io.arewealive.core.node;
 
-import io.arewealive.core.monitoring.command.CommandDispatcher;
+import io.arewealive.core.fleet.command.CommandDispatcher;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.security.KeyRenewal;

@@ -1,16 +1,16 @@
 package io.arewealive.core.node;
 
-import io.arewealive.core.monitoring.action.Action;
-import io.arewealive.core.monitoring.action.ActionOptions;
-import io.arewealive.core.monitoring.action.ActionType;
-import io.arewealive.core.monitoring.handler.Workers;
-import io.arewealive.core.monitoring.operation.ActionOperations;
-import io.arewealive.core.monitoring.operation.CheckOperations;
-import io.arewealive.core.monitoring.operation.OperationContext;
-import io.arewealive.core.monitoring.operation.ServiceOperations;
-import io.arewealive.core.monitoring.operation.TargetSelection;
-import io.arewealive.core.monitoring.probe.ProbeTypes;
-import io.arewealive.core.monitoring.probe.ServiceMonitor;
+import io.arewealive.core.fleet.action.Action;
+import io.arewealive.core.fleet.action.ActionOptions;
+import io.arewealive.core.fleet.action.ActionType;
+import io.arewealive.core.fleet.handler.Workers;
+import io.arewealive.core.fleet.operation.ActionOperations;
+import io.arewealive.core.fleet.operation.CheckOperations;
+import io.arewealive.core.fleet.operation.OperationContext;
+import io.arewealive.core.fleet.operation.ServiceOperations;
+import io.arewealive.core.fleet.operation.TargetSelection;
+import io.arewealive.core.fleet.probe.ProbeTypes;
+import io.arewealive.core.fleet.probe.ServiceMonitor;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.heartbeat.Heartbeat;

@@ -41,7 +41,7 @@ record CoreRules(String root) {
     private static final List<Layer> LAYERS = List.of(
             new Layer(
                     "node",
-                    "monitoring",
+                    "fleet",
                     "failover",
                     "records",
                     "process",
@@ -54,7 +54,7 @@ record CoreRules(String root) {
                     "remedy",
                     "base"),
             new Layer(
-                    "monitoring",
+                    "fleet",
                     "failover",
                     "records",
                     "process",
@@ -96,8 +96,8 @@ record CoreRules(String root) {
             "consensus",
             "failover.rules",
             "failover.schedule",
-            "monitoring.action",
-            "monitoring.service",
+            "fleet.action",
+            "fleet.service",
             "remedy",
             "base.wire");
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
-import io.arewealive.core.monitoring.registry.ServiceRecords;
+import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;

@@ -12,7 +12,7 @@ import io.arewealive.check.CheckRun;
 import io.arewealive.check.CheckSeal;
 import io.arewealive.check.CheckStatus;
 import io.arewealive.check.CheckTerms;
-import io.arewealive.core.monitoring.check.CheckDefinition;
+import io.arewealive.core.fleet.check.CheckDefinition;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.core.process.Hostile;
 import io.arewealive.heartbeat.Finding;

@@ -2,7 +2,7 @@ package io.arewealive.core.settings.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.monitoring.action.ActionType;
+import io.arewealive.core.fleet.action.ActionType;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.arewealive.check.CheckSeal;
 import io.arewealive.check.CheckTerms;
 import io.arewealive.check.Checks;
 import io.arewealive.core.base.files.SmallFile;
-import io.arewealive.core.monitoring.service.ScheduledCheck;
+import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;

@@ -2,7 +2,7 @@ package io.arewealive.standalone.command.monitoring;
 
 import io.arewealive.check.CheckSeal;
 import io.arewealive.check.CheckStatus;
-import io.arewealive.core.monitoring.check.CheckDefinition;
+import io.arewealive.core.fleet.check.CheckDefinition;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.CommandFailed;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone.command.monitoring;
 
-import io.arewealive.core.monitoring.operation.TargetSelection;
+import io.arewealive.core.fleet.operation.TargetSelection;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Shell;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone.command.monitoring;
 
-import io.arewealive.core.monitoring.operation.TargetSelection;
+import io.arewealive.core.fleet.operation.TargetSelection;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.jmx.Server;
 import io.arewealive.standalone.cli.Group;

@@ -1,0 +1,91 @@
+package io.arewealive.core.fleet.action;
+
+import io.arewealive.core.fleet.action.ActionProgress.Assignment;
+import io.arewealive.heartbeat.ActionStatus.ActionState;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A queued action on a service or an instance. It is stored until it has completed.
+ *
+ * @param id its number, in ascending order
+ * @param order what to do
+ * @param when the condition that must be fulfilled before it starts
+ * @param after the id of the action that must complete first, if there is one
+ * @param options its options
+ * @param author who requested it
+ * @param progress its progress
+ */
+public record Action(
+        long id,
+        ActionOrder order,
+        Optional<ActionCondition> when,
+        OptionalLong after,
+        ActionOptions options,
+        String author,
+        ActionProgress progress) {
+
+    /**
+     * After this number of attempts, an idempotent action is no longer repeated just because its node failed: the action itself may be the
+     * cause. Its retries still apply.
+     */
+    private static final int MAX_ATTEMPTS_AFTER_NODE_FAILURE = 4;
+
+    public boolean is(ActionState state) {
+        return progress.state() == state;
+    }
+
+    /** Returns whether it needs a decision of an operator to continue. */
+    public boolean isStuck() {
+        return is(ActionState.FAILED) || is(ActionState.UNKNOWN);
+    }
+
+    /** Returns whether an earlier attempt has failed to make its target run, which is therefore down for no planned reason. */
+    public boolean isRepeatedStart() {
+        return progress.attempt() > 1 && (order.type() == ActionType.START || order.type() == ActionType.RESTART);
+    }
+
+    /** Returns whether it is a promote that has begun. Even a failed attempt may have made its service a master. */
+    boolean mayHavePromoted() {
+        return order.type() == ActionType.PROMOTE && progress.assignment().isPresent();
+    }
+
+    private Action with(ActionProgress next) {
+        return new Action(id, order, when, after, options, author, next);
+    }
+
+    /** Returns a copy that this node is running. */
+    public Action started(Assignment turn, Instant now) {
+        return with(progress.startedBy(turn, now));
+    }
+
+    /** Returns a copy after a failure: waiting for another attempt if retries are left. */
+    public Action failed(String why, Instant now) {
+        return with(
+                progress.attempt() <= options.retries()
+                        ? progress.again(why, now)
+                        : progress.ended(ActionState.FAILED, why, now));
+    }
+
+    /** Returns a copy that has failed because it must not start. Its retries do not apply. */
+    Action refused(String why, Instant now) {
+        return with(progress.ended(ActionState.FAILED, why, now));
+    }
+
+    /** Returns a copy after its node failed: waiting for another attempt if it is idempotent. */
+    Action nodeFailed(Instant now) {
+        String why = progress.assignment().map(Assignment::name).orElse("its node")
+                + " failed or was restarted while it ran this, so the outcome is unknown";
+        if (!options.idempotent()) {
+            return with(progress.ended(ActionState.UNKNOWN, why, now));
+        }
+        return progress.attempt() < MAX_ATTEMPTS_AFTER_NODE_FAILURE ? with(progress.again(why, now)) : failed(why, now);
+    }
+
+    /** Returns a copy without previous attempts. A promote that has begun remains recognizable. */
+    public Action retried(Instant now) {
+        Optional<Assignment> last = mayHavePromoted() ? progress.assignment() : Optional.empty();
+        return with(new ActionProgress(ActionState.WAITING, now, 1, last, Optional.empty()));
+    }
+}

@@ -1,0 +1,74 @@
+package io.arewealive.core.fleet.action;
+
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.fleet.action.ActionProgress.Assignment;
+import io.arewealive.event.EventType;
+import io.arewealive.status.Severity;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Creates the events that report changes of actions. Has no side effects. */
+public final class ActionEvents {
+
+    private static final int MAX_LISTED = 10;
+
+    private ActionEvents() {}
+
+    /** Reports that an operator has requested actions. */
+    public static ClusterEventDraft requested(String author, List<Action> actions) {
+        String what = actions.stream()
+                .limit(MAX_LISTED)
+                .map(action -> action.order().text())
+                .collect(Collectors.joining(", "));
+        String rest = actions.size() > MAX_LISTED ? ", and " + (actions.size() - MAX_LISTED) + " more" : "";
+        return queueChanged(author, actions.get(0).order().name(), "requests: " + what + rest);
+    }
+
+    /** Reports that an operator has changed the queue. */
+    public static ClusterEventDraft queueChanged(String author, String subject, String what) {
+        return new ClusterEventDraft(
+                EventType.ACTION,
+                Severity.INFO,
+                subject,
+                author + " " + what,
+                Map.of("author", author, "state", "ordered"));
+    }
+
+    /** Reports that an action has completed. */
+    public static ClusterEventDraft done(Action action, String took) {
+        return notice(action, Severity.INFO, "done", " is done" + by(action) + ", after " + took);
+    }
+
+    /** Reports that an action went wrong, and whether it is retried. */
+    public static ClusterEventDraft failed(Action action) {
+        String state = action.isStuck() ? action.progress().state().name().toLowerCase(java.util.Locale.ROOT) : "again";
+        return notice(
+                action,
+                action.isStuck() ? Severity.WARNING : Severity.INFO,
+                state,
+                (action.isStuck() ? " went wrong" : " is retried after a failure") + by(action) + ": "
+                        + action.progress().problem().orElse(""));
+    }
+
+    private static String by(Action action) {
+        return action.progress().assignment().map(turn -> " on " + turn.name()).orElse("");
+    }
+
+    private static ClusterEventDraft notice(Action action, Severity severity, String state, String phrase) {
+        Map<String, String> details = new TreeMap<>();
+        details.put("id", Long.toString(action.id()));
+        details.put("action", action.order().type().word());
+        details.put("level", action.order().level().word());
+        details.put("author", action.author());
+        details.put("state", state);
+        action.progress().assignment().map(Assignment::name).ifPresent(node -> details.put("node", node));
+        return new ClusterEventDraft(
+                EventType.ACTION,
+                severity,
+                action.order().name(),
+                action.order().text() + phrase + " (action " + action.id() + ", requested by " + action.author() + ")",
+                details);
+    }
+}

@@ -1,0 +1,20 @@
+package io.arewealive.core.fleet.action;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The options of an action.
+ *
+ * @param expires the time at which it fails if it has not started; empty if it never expires
+ * @param retries the number of further attempts after a failure
+ * @param idempotent whether it may be repeated safely, so that it also runs again if its outcome is unknown
+ */
+public record ActionOptions(Optional<Instant> expires, int retries, boolean idempotent) {
+
+    /** The maximum number of retries. */
+    public static final int MAX_RETRIES = 100;
+
+    /** No retries and no expiry. */
+    public static final ActionOptions DEFAULT = new ActionOptions(Optional.empty(), 0, false);
+}

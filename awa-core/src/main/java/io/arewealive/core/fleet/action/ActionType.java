@@ -1,0 +1,86 @@
+package io.arewealive.core.fleet.action;
+
+import io.arewealive.core.fleet.service.ServiceInfo;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
+import io.arewealive.heartbeat.StateCode;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The types of actions on services and instances. */
+public enum ActionType {
+    /** Starts it. */
+    START(StateCode.STARTING),
+    /** Stops it. */
+    STOP(StateCode.STOPPING),
+    /** Restarts it, or starts it if it is not running. */
+    RESTART(StateCode.STARTING),
+    /** Installs everything that it needs except its programs. */
+    INSTALL(StateCode.INSTALLING),
+    /** Removes it completely. */
+    REMOVE(StateCode.REMOVING),
+    /** Installs its programs. */
+    BOOTSTRAP(StateCode.INSTALLING),
+    /** Makes it the master of its kind. */
+    PROMOTE(StateCode.STARTING),
+    /** Makes a master a slave. */
+    DEMOTE(StateCode.STOPPING);
+
+    private static final String BOOTSTRAPS = "bootstrap_";
+
+    private final StateCode stateWhileRunning;
+
+    ActionType(StateCode shown) {
+        this.stateWhileRunning = shown;
+    }
+
+    /** Finds a type by its word. ScrambleDB's {@code bootstrap_ncc} and similar words mean {@link #BOOTSTRAP}. */
+    public static Optional<ActionType> find(String word) {
+        String plain = word.startsWith(BOOTSTRAPS) ? BOOTSTRAP.word() : word;
+        return Arrays.stream(values()).filter(each -> each.word().equals(plain)).findFirst();
+    }
+
+    /** Returns its name in commands and settings. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the state that is shown for the target while the action is running. */
+    public StateCode stateWhileRunning() {
+        return stateWhileRunning;
+    }
+
+    /** Returns the role that the service has after the action; empty if the action does not change it. */
+    public Optional<String> role() {
+        return switch (this) {
+            case PROMOTE -> Optional.of(ServiceInfo.MASTER);
+            case DEMOTE -> Optional.of(ServiceInfo.SLAVE);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns what an operator can do about an action of this type that went wrong. */
+    public String remedy(long id, Wording wording) {
+        String cancel = wording.name(Remedies.cancelAction(id));
+        String forget = wording.name(Remedies.forgetAction(id));
+        String otherwise = switch (this) {
+            case PROMOTE -> "if you are sure that the service is not a master: " + cancel;
+            case DEMOTE ->
+                "if the service remains the master: " + cancel + "; if you are sure that it is no longer one: "
+                        + forget;
+            default -> "to continue without it: " + forget + "; to remove the actions that wait for it, too: " + cancel;
+        };
+        return "to run it again: " + wording.name(Remedies.retryAction(id)) + "; " + otherwise;
+    }
+
+    /** Returns whether the action completes only when the service responds. */
+    public boolean expectsRunning() {
+        return this == START || this == RESTART;
+    }
+
+    /** Returns whether the action completes only when the service no longer responds. */
+    public boolean expectsStopped() {
+        return this == STOP || this == REMOVE;
+    }
+}

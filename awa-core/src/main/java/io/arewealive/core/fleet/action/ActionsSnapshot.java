@@ -1,0 +1,250 @@
+package io.arewealive.core.fleet.action;
+
+import static java.util.Comparator.comparing;
+
+import io.arewealive.core.base.values.Backoff;
+import io.arewealive.core.consensus.liveness.RendezvousHash;
+import io.arewealive.core.fleet.action.ActionProgress.Assignment;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.ServiceHosts;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.heartbeat.ActionStatus.ActionState;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Decides which node runs which action, based on a consistent snapshot. Every node makes the same decisions from the same data without
+ * communication; if two nodes write at the same time, the store accepts only one of the writes. Has no side effects.
+ *
+ * @param actions the actions by id
+ * @param available the available nodes that can run actions
+ * @param states the states of services and instances, by key, with their current roles
+ * @param isInMaintenance tells by its key whether a resource is in maintenance
+ * @param isStopped tells by its key whether a resource was stopped by an action
+ * @param nodes the nodes in the node table
+ * @param now the current time
+ */
+public record ActionsSnapshot(
+        Map<Long, Action> actions,
+        Collection<Prober> available,
+        Map<String, ServiceRecord> states,
+        Predicate<String> isInMaintenance,
+        Predicate<String> isStopped,
+        List<NodeStatus> nodes,
+        Instant now) {
+
+    private static final Duration INITIAL_RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
+
+    /** Returns the actions that this node must update, in their new state. */
+    public List<Action> next(Assignment self) {
+        List<Action> next = new ArrayList<>();
+        for (Action action : actions.values()) {
+            if (action.is(ActionState.WAITING)) {
+                Optional<String> refusal = refusal(action);
+                if (refusal.isPresent()) {
+                    Action refused = action.refused(refusal.get(), now);
+                    ifDecidedHere(refused, self).ifPresent(next::add);
+                } else if (waitsFor(action).isEmpty()
+                        && assignee(action)
+                                .filter(who -> who.node().equals(self.node()))
+                                .isPresent()) {
+                    next.add(action.started(self, now));
+                }
+            } else if (action.is(ActionState.RUNNING)
+                    && action.progress()
+                            .assignment()
+                            .filter(turn -> !isLost(turn, self))
+                            .isEmpty()) {
+                ifDecidedHere(action, self).map(mine -> mine.nodeFailed(now)).ifPresent(next::add);
+            }
+        }
+        return next;
+    }
+
+    /** Returns the rules for changes of masters. */
+    public MasterRules masterRules() {
+        return new MasterRules(states, actions.values());
+    }
+
+    /** Returns why a waiting action fails without being run. */
+    private Optional<String> refusal(Action action) {
+        if (action.options().expires().filter(end -> !end.isAfter(now)).isPresent()) {
+            return Optional.of("it expired before it could start");
+        }
+        ActionOrder order = action.order();
+        if (order.type() == ActionType.PROMOTE && delay(action).isEmpty()) {
+            return masterRules().promoteRefusal(order.key()).map(MasterRules.Objection::reason);
+        }
+        if (order.type() == ActionType.DEMOTE
+                && action.when().isEmpty()
+                && delay(action).isEmpty()
+                && assignee(action).isEmpty()) { // the host of the master may be lost, so an operator must decide
+            return Optional.of("no node that is online has " + setting(order));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the action if this node is the one that decides about it because no node is running it. */
+    private Optional<Action> ifDecidedHere(Action action, Assignment self) {
+        return nodes.stream()
+                .filter(node -> node.state() == NodeState.ONLINE)
+                .map(NodeStatus::id)
+                .max(comparing(node -> RendezvousHash.of("action/" + action.id(), node)))
+                .filter(self.node()::equals)
+                .map(unused -> action);
+    }
+
+    private boolean isLost(Assignment turn, Assignment self) {
+        return turn.node().equals(self.node())
+                ? turn.start() != self.start()
+                : nodes.stream()
+                        .filter(node -> node.id().equals(turn.node()))
+                        .allMatch(node -> node.state() == NodeState.OFFLINE || node.state() == NodeState.LEFT);
+    }
+
+    /** Returns what a waiting action is waiting for; empty if it can start. */
+    public Optional<String> waitsFor(Action action) {
+        return delay(action)
+                .or(() -> assignee(action).isPresent()
+                        ? Optional.empty()
+                        : Optional.of("for a node that can do it: none that is online has " + setting(action.order())));
+    }
+
+    /** Returns what an action is waiting for, other than a node that can run it. */
+    private Optional<String> delay(Action action) {
+        return before(action)
+                .or(() -> busy(action))
+                .or(() -> action.when()
+                        .filter(condition -> !isFulfilled(condition))
+                        .map(wanted -> "until " + wanted.text()))
+                .or(() -> action.when()
+                        .flatMap(unused -> maintenance(action))
+                        .map(name -> "until the maintenance of " + name + " is over"))
+                .or(() -> retryDelay(action))
+                .or(() -> masterRules().waitsFor(action));
+    }
+
+    /** Returns the name of what is in maintenance: the target, its instance, a node on its host, or the node that would run the action. */
+    private Optional<String> maintenance(Action action) {
+        String key = action.order().key();
+        if (isInMaintenance.test(key)) {
+            return Optional.of(action.order().name());
+        }
+        Optional<String> host = hostOf(key);
+        Optional<NodeId> runner = assignee(action).map(Prober::node);
+        return states.keySet().stream()
+                .filter(other -> Level.of(other) == Level.INSTANCES && isInMaintenance.test(other))
+                .filter(instance -> host.isPresent() && host.equals(hostOf(instance)))
+                .map(Level::nameIn)
+                .findFirst()
+                .or(() -> nodes.stream()
+                        .filter(node -> node.maintenance().isPresent())
+                        .filter(node -> isOn(node.id(), host) || runner.equals(Optional.of(node.id())))
+                        .map(NodeStatus::name)
+                        .findFirst());
+    }
+
+    private Optional<String> hostOf(String key) {
+        return Optional.ofNullable(states.get(key))
+                .map(record -> record.info().host())
+                .filter(host -> !host.isEmpty());
+    }
+
+    private Optional<String> before(Action action) {
+        Action former = action.after().isPresent() ? actions.get(action.after().getAsLong()) : null;
+        if (former == null) {
+            return Optional.empty();
+        }
+        long before = former.id();
+        return Optional.of(
+                former.isStuck()
+                        ? "for action " + before + ", which went wrong; the status has the remedy"
+                        : "for action " + before);
+    }
+
+    /** Two actions on the same resource never run at once. */
+    private Optional<String> busy(Action action) {
+        return actions.values().stream()
+                .filter(other -> other.is(ActionState.RUNNING)
+                        && other.order().key().equals(action.order().key()))
+                .findFirst()
+                .map(other -> "for action " + other.id());
+    }
+
+    /** Returns whether a condition is fulfilled. An instance with an online node counts as running, even if it is not monitored. */
+    public boolean isFulfilled(ActionCondition condition) {
+        return states.entrySet().stream()
+                        .anyMatch(each -> condition.appliesTo(
+                                        each.getKey(), each.getValue().info().host())
+                                && !(isRunning(condition) && isStopped.test(each.getKey()))
+                                && (isRunning(condition)
+                                        ? each.getValue().responds()
+                                        : each.getValue().code().text().equals(condition.state())))
+                || (condition.level() == Level.INSTANCES && isRunning(condition) && isNodeAt(condition.ip()));
+    }
+
+    private static boolean isRunning(ActionCondition condition) {
+        return condition.state().equals(StateCode.RUNNING.text());
+    }
+
+    /** Returns whether a node is online at an address. */
+    public boolean isNodeAt(String ip) {
+        return nodes.stream().anyMatch(node -> node.state() == NodeState.ONLINE && ServiceHosts.isOf(node, ip));
+    }
+
+    private Optional<String> retryDelay(Action action) {
+        int failures = action.progress().attempt() - 1;
+        if (failures <= 0) {
+            return Optional.empty();
+        }
+        Duration pause = Backoff.after(failures, INITIAL_RETRY_DELAY, MAX_RETRY_DELAY);
+        return action.progress().since().isAfter(now.minus(pause))
+                ? Optional.of("for its next attempt, " + (failures + 1) + " of "
+                        + (action.options().retries() + 1) + "; the last: "
+                        + action.progress().problem().orElse(""))
+                : Optional.empty();
+    }
+
+    private static String setting(ActionOrder order) {
+        return "awa." + order.level().word() + "." + order.name() + "."
+                + order.type().word();
+    }
+
+    /**
+     * Returns the node that runs an action. For a service, a node on its own host is preferred; for an instance, a node on another host,
+     * because a node that stops its own host does not see the outcome. Rendezvous hashing decides between several nodes.
+     */
+    private Optional<Prober> assignee(Action action) {
+        String key = action.order().key();
+        Optional<String> host = hostOf(key);
+        boolean wantsHost = action.order().level() == Level.SERVICES;
+        return available.stream()
+                .filter(prober -> prober.can(action.order().type().word(), key))
+                .max(comparing((Prober prober) -> isOn(prober.node(), host) == wantsHost)
+                        .thenComparing(prober -> RendezvousHash.of(key, prober.node())));
+    }
+
+    /** A similar name counts only if no node has exactly this host. */
+    private boolean isOn(NodeId id, Optional<String> host) {
+        if (host.isEmpty()) {
+            return false;
+        }
+        boolean isExact = nodes.stream().anyMatch(node -> ServiceHosts.isOf(node, host.get()));
+        return nodes.stream()
+                .filter(node -> node.id().equals(id))
+                .anyMatch(node ->
+                        isExact ? ServiceHosts.isOf(node, host.get()) : ServiceHosts.isLikelyOf(node, host.get()));
+    }
+}

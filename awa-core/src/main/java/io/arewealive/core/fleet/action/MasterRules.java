@@ -1,0 +1,123 @@
+package io.arewealive.core.fleet.action;
+
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.ServiceInfo;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.remedy.Advice;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
+import io.arewealive.heartbeat.ActionStatus.ActionState;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps a group of services, those with the same kind and cluster, from getting a second master. A master that does not respond still
+ * counts: it may only be cut off, or return in its role. Has no side effects.
+ *
+ * @param states the states by key, with the current roles
+ * @param actions the queued actions, in ascending order
+ */
+public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> actions) {
+
+    /** Why the role of a service must not change now. Only the reason is stored with an action. */
+    public record Objection(String reason, Advice remedy) {}
+
+    /** Returns what to do about a group with several masters. */
+    public static String severalMastersRemedy(Wording wording) {
+        return "demote all but one: " + wording.name(Remedies.demote("NAME"))
+                + "; if they are independent, give them different values of awa.services.NAME.cluster";
+    }
+
+    /** Describes a group with several masters. */
+    public static String severalMasters(List<String> names) {
+        return String.join(", ", names) + " are masters of the same group";
+    }
+
+    /** Returns the queued actions that promote or demote a service in the group of the service with this key. */
+    public List<Action> roleChanges(String key) {
+        return actions.stream()
+                .filter(action -> action.order().type().role().isPresent()
+                        && isSameGroup(key, action.order().key()))
+                .toList();
+    }
+
+    /** Returns why no switch to the service with this key may be queued; empty if it may. */
+    public Optional<Objection> switchRefusal(String key) {
+        List<String> masters = otherMasters(key);
+        if (masters.size() > 1) {
+            return Optional.of(new Objection(severalMasters(masters), MasterRules::severalMastersRemedy));
+        }
+        return roleChanges(key).stream()
+                .filter(action -> action.order().counterpart().isPresent() || action.mayHavePromoted())
+                .findFirst()
+                .map(open -> objection("another change of the master is open", open));
+    }
+
+    /** Returns why the service with this key must not be promoted now; empty if it may. */
+    public Optional<Objection> promoteRefusal(String key) {
+        return roleChanges(key).stream()
+                .filter(action ->
+                        action.mayHavePromoted() && !action.order().key().equals(key))
+                .findFirst()
+                .map(open -> objection(open.order().name() + " may be the master", open))
+                .or(() -> otherMasters(key).stream().findFirst().map(master -> demoteFirst(master, key)));
+    }
+
+    private Objection demoteFirst(String master, String key) {
+        String reason = master + " is the master, and must be demoted first";
+        return switchRefusal(key)
+                .map(other -> new Objection(reason + "; " + other.reason(), other.remedy()))
+                .orElseGet(() ->
+                        new Objection(reason, Advice.of("to replace it: ", Remedies.switchMaster(Level.nameIn(key)))));
+    }
+
+    /** Returns what a promote waits for before it is known whether it may run; empty for other actions. */
+    Optional<String> waitsFor(Action action) {
+        if (action.order().type() != ActionType.PROMOTE) {
+            return Optional.empty();
+        }
+        String key = action.order().key();
+        if (!states.containsKey(key)) { // its group is not known
+            return Optional.of("for the first probe of " + action.order().name());
+        }
+        List<String> masters = otherMasters(key);
+        return roleChanges(key).stream()
+                .filter(other -> other.is(ActionState.RUNNING)
+                        || (other.is(ActionState.WAITING)
+                                && other.id() < action.id()
+                                && other.order().type() == ActionType.DEMOTE
+                                && masters.contains(other.order().name())))
+                .findFirst()
+                .map(other -> "for action " + other.id());
+    }
+
+    private static Objection objection(String beginning, Action open) {
+        String reason =
+                beginning + ": action " + open.id() + ", " + open.order().text();
+        return open.isStuck()
+                ? new Objection(
+                        reason + ", went wrong", wording -> open.order().type().remedy(open.id(), wording))
+                : new Objection(reason + ", is not complete", Advice.of("see ", Remedies.listActions()));
+    }
+
+    private List<String> otherMasters(String key) {
+        return states.entrySet().stream()
+                .filter(each -> each.getValue().info().role().equals(ServiceInfo.MASTER))
+                .map(Map.Entry::getKey)
+                .filter(other -> !other.equals(key) && isSameGroup(key, other))
+                .map(Level::nameIn)
+                .sorted()
+                .toList();
+    }
+
+    private boolean isSameGroup(String key, String otherKey) {
+        ServiceRecord one = states.get(key);
+        ServiceRecord other = states.get(otherKey);
+        return one != null
+                && other != null
+                && one.info().kind().equals(other.info().kind())
+                && one.info().cluster().equals(other.info().cluster());
+    }
+}

@@ -1,0 +1,251 @@
+package io.arewealive.core.fleet.check;
+
+import io.arewealive.check.Checks;
+import io.arewealive.core.base.values.Units;
+import io.arewealive.core.settings.ServiceSettings;
+import io.arewealive.heartbeat.Probe;
+import io.arewealive.heartbeat.ProbeProvider;
+import io.arewealive.node.Node;
+import io.arewealive.part.PartSettings;
+import io.arewealive.show.FailureText;
+import io.arewealive.text.Printable;
+import jakarta.json.JsonException;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonParser;
+import java.io.StringReader;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The definition of a check.
+ *
+ * @param name its name
+ * @param fields its fields
+ */
+public record CheckDefinition(String name, Map<String, String> fields) implements PartSettings {
+
+    private static final String TYPE = "type";
+    private static final String ACTION = "action";
+    private static final String COOLDOWN = "cooldown";
+    private static final String TIMEOUT = "timeout";
+    private static final String DEPENDS = "depends";
+    private static final Set<String> COMMON = Set.of(TYPE, ACTION, COOLDOWN, TIMEOUT, DEPENDS);
+    private static final Duration DEFAULT_COOLDOWN = Duration.ofMinutes(1);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(5);
+    static final Duration MAX_COOLDOWN = Duration.ofDays(7);
+
+    /** Copies the map. */
+    public CheckDefinition {
+        fields = Map.copyOf(fields);
+    }
+
+    @Override
+    public String prefix() {
+        return "";
+    }
+
+    @Override
+    public Optional<String> find(String key) {
+        return Optional.ofNullable(fields.get(key));
+    }
+
+    String type() {
+        return require(TYPE);
+    }
+
+    /** Returns what repairs it: a shell command line, or the id of a command, depending on what the node allows. */
+    Optional<String> action() {
+        return find(ACTION).filter(action -> !action.isBlank());
+    }
+
+    /** Returns the minimum time between two runs of its action on a node. */
+    Duration cooldown() {
+        return find(COOLDOWN, Units::duration).orElse(DEFAULT_COOLDOWN);
+    }
+
+    /** Returns the time limit of a probe; that of the action is six times as long. */
+    Duration timeout() {
+        return find(TIMEOUT, Units::duration).orElse(DEFAULT_TIMEOUT);
+    }
+
+    /** Returns the check that must succeed for the result of this one to be meaningful. */
+    public Optional<String> depends() {
+        return find(DEPENDS);
+    }
+
+    /**
+     * Reads the definitions, sorted by name.
+     *
+     * @throws IllegalArgumentException if the text is not a JSON object of objects, or a limit is exceeded
+     */
+    public static List<CheckDefinition> read(String text) {
+        if (text.length() > Checks.MAX_CHARACTERS) {
+            throw new IllegalArgumentException(
+                    "the checks have " + text.length() + " characters, but the maximum is " + Checks.MAX_CHARACTERS);
+        }
+        JsonObject all = object(text);
+        if (all.isEmpty() || all.size() > Checks.MAX_CHECKS) {
+            throw new IllegalArgumentException(
+                    "there must be 1 to " + Checks.MAX_CHECKS + " checks, not " + all.size());
+        }
+        Map<String, CheckDefinition> definitions = new TreeMap<>();
+        all.forEach((name, value) -> definitions.put(name, read(name, value)));
+        return List.copyOf(definitions.values());
+    }
+
+    /**
+     * Parses a text that consists of a single JSON object without duplicate names.
+     *
+     * @throws IllegalArgumentException if it does not
+     */
+    public static JsonObject object(String text) {
+        try (var parser = JsonProvider.provider().createParser(new StringReader(text));
+                var reader = JsonProvider.provider().createReader(new StringReader(text))) {
+            if (text.isBlank()) {
+                throw new JsonException("the text is empty");
+            }
+            if (parser.next() != JsonParser.Event.START_OBJECT) {
+                throw new JsonException("it begins with something else");
+            }
+            Deque<Set<String>> names = new ArrayDeque<>(List.of(new HashSet<>()));
+            while (parser.hasNext()) { // to the end of the text, which the reader ignores
+                switch (parser.next()) {
+                    case START_OBJECT -> names.push(new HashSet<>());
+                    case END_OBJECT -> names.pop();
+                    case KEY_NAME -> {
+                        if (!names.element().add(parser.getString())) {
+                            throw new JsonException(parser.getString() + " occurs twice");
+                        }
+                    }
+                    default -> {}
+                }
+            }
+            return reader.readObject();
+        } catch (RuntimeException
+                | StackOverflowError e) { // the parser has no exception of its own for excessive nesting
+            throw new IllegalArgumentException(
+                    "the checks are not a JSON object: "
+                            + FailureText.firstLine(e)
+                            + "; expected, for example: {\"NAME\": {\"type\": \"file_exists\", \"path\": \"/etc/hosts\"}}",
+                    e);
+        }
+    }
+
+    /** Returns a JSON object that contains only this check, as it is stored for a schedule and signed. */
+    public static String toJson(String name, JsonValue check) {
+        return JsonProvider.provider()
+                .createObjectBuilder()
+                .add(name, check)
+                .build()
+                .toString();
+    }
+
+    private static CheckDefinition read(String name, JsonValue value) {
+        if (!(value instanceof JsonObject object)) {
+            throw new IllegalArgumentException("check " + name + " must be an object with a \"type\"");
+        }
+        Map<String, String> said = new TreeMap<>();
+        object.forEach((field, its) -> {
+            String lower = field.toLowerCase(Locale.ROOT);
+            if (!field.equals(lower) && COMMON.contains(lower)) {
+                throw new IllegalArgumentException("check " + name + ": write " + field + " as " + lower);
+            }
+            if (its instanceof JsonString text) {
+                said.put(field, text.getString());
+            } else if (its instanceof JsonNumber number) {
+                said.put(field, number.toString());
+            } else {
+                throw new IllegalArgumentException(
+                        "check " + name + ": " + field + " must be a text or a number, not " + its.getValueType());
+            }
+        });
+        return new CheckDefinition(name, said);
+    }
+
+    /**
+     * Creates the probe of this check with these providers.
+     *
+     * @throws IllegalArgumentException if the check is invalid; the message names it and the field
+     */
+    Probe probe(Map<String, ProbeProvider> kinds) {
+        try {
+            Node.requireName(name);
+            if (cooldown().isNegative() || cooldown().compareTo(MAX_COOLDOWN) > 0) {
+                throw new IllegalArgumentException("its " + COOLDOWN + " must lie between 0s and 7d");
+            }
+            if (timeout().isZero() || timeout().compareTo(MAX_TIMEOUT) > 0) {
+                throw new IllegalArgumentException("its " + TIMEOUT + " must lie between 1ms and 5m");
+            }
+            ProbeProvider provider = kinds.get(type());
+            if (provider == null) {
+                throw new IllegalArgumentException("there is no " + TYPE + " \"" + type() + "\"; it is one of "
+                        + String.join(", ", kinds.keySet()));
+            }
+            var recorded = new RecordingSettings(this, new HashSet<>(COMMON));
+            Probe probe = provider.create(recorded);
+            List<String> unknown = new ArrayList<>(fields.keySet());
+            unknown.removeAll(recorded.fields());
+            if (!unknown.isEmpty()) {
+                throw new IllegalArgumentException("the type " + type() + " has no " + String.join(", ", unknown)
+                        + "; it has " + String.join(", ", new java.util.TreeSet<>(recorded.fields())));
+            }
+            return probe;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("check " + name + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Records which fields a provider reads. A check of that type must not have any others. */
+    private record RecordingSettings(CheckDefinition check, Set<String> fields) implements PartSettings {
+        @Override
+        public String name() {
+            return check.name();
+        }
+
+        @Override
+        public String prefix() {
+            return check.prefix();
+        }
+
+        @Override
+        public Optional<String> find(String key) {
+            fields.add(key);
+            Optional<String> said = check.find(key);
+            said.ifPresent(text -> ServiceSettings.requireValid(key, text));
+            return said;
+        }
+    }
+
+    /**
+     * Validates all checks before they are sent to other nodes.
+     *
+     * @throws IllegalArgumentException if checks are invalid; the message lists all problems
+     */
+    static void requireValid(List<CheckDefinition> definitions, Map<String, ProbeProvider> kinds) {
+        List<String> wrong = new ArrayList<>();
+        for (CheckDefinition check : definitions) {
+            try {
+                Probe unused = check.probe(kinds);
+            } catch (IllegalArgumentException e) {
+                wrong.add(Printable.of(String.valueOf(e.getMessage())));
+            }
+        }
+        if (!wrong.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", wrong));
+        }
+    }
+}

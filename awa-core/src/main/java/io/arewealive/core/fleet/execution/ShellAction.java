@@ -1,0 +1,47 @@
+package io.arewealive.core.fleet.execution;
+
+import io.arewealive.core.fleet.service.ServiceAction;
+import io.arewealive.core.process.ExitDescriptions;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.process.ProgramCall;
+import io.arewealive.exec.Execution;
+import io.arewealive.exec.Execution.ExecutionOutcome;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Runs a shell command from this node's own settings. Processes that it starts may keep running after it has succeeded.
+ *
+ * @param purpose describes the purpose
+ * @param command the shell command
+ * @param timeout its time limit
+ * @param exec runs it
+ */
+public record ShellAction(String purpose, String command, Duration timeout, NodeExec exec) implements ServiceAction {
+
+    /** The environment variable that contains the name of the action. */
+    public static final String ACTION_VARIABLE = "AWA_ACTION";
+
+    @Override
+    public void run(Map<String, String> environment) throws IOException, InterruptedException {
+        Execution run = exec.run(
+                purpose,
+                new ProgramCall(
+                        List.of("/bin/sh", "-c", command),
+                        Optional.empty(),
+                        Optional.empty(),
+                        environment,
+                        timeout,
+                        true));
+        if (!run.isDone()) {
+            boolean isLate = run.outcome() == ExecutionOutcome.TIMED_OUT;
+            throw new IOException("its command " + ExitDescriptions.describe(run)
+                    + (isLate
+                            ? "; a command that starts a service must not wait for its end: start the service in the background, for example with &"
+                            : ""));
+        }
+    }
+}

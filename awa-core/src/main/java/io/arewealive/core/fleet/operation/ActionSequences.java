@@ -1,0 +1,126 @@
+package io.arewealive.core.fleet.operation;
+
+import io.arewealive.core.fleet.action.ActionCondition;
+import io.arewealive.core.fleet.action.ActionOrder;
+import io.arewealive.core.fleet.action.ActionRequest;
+import io.arewealive.core.fleet.action.ActionType;
+import io.arewealive.core.fleet.action.ActionsSnapshot;
+import io.arewealive.core.fleet.registry.RegistrySnapshot;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.ServiceInfo;
+import io.arewealive.heartbeat.InstanceStatus;
+import io.arewealive.heartbeat.ServiceStatus;
+import io.arewealive.heartbeat.StateCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Determines the sequence of actions that a command requires.
+ *
+ * @param page the stored records
+ * @param actions the queued actions
+ * @param instances the status of the instances
+ */
+record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<InstanceStatus> instances) {
+
+    private static final Set<ActionType> ON_INSTANCE =
+            Set.of(ActionType.START, ActionType.RESTART, ActionType.INSTALL, ActionType.BOOTSTRAP);
+
+    /** Returns whether any node can run this action, including nodes that are not available now. */
+    boolean can(Level level, ActionType type, String name) {
+        return page.probers().values().stream()
+                .flatMap(read -> read.record().stream())
+                .anyMatch(prober -> prober.can(type.word(), level.key(name)));
+    }
+
+    /** Returns a single action, preceded by the start of the instance and its preparation if the instance of the service is not running. */
+    List<ActionRequest> of(ActionType type, ServiceStatus service) {
+        var order = new ActionOrder(Level.SERVICES, type, service.name());
+        Optional<InstanceStatus> below = instances.stream()
+                .filter(instance -> instance.ip().equals(service.host()) && isDown(instance))
+                .findFirst();
+        if (below.isEmpty() || !ON_INSTANCE.contains(type)) {
+            return List.of(new ActionRequest(order, false));
+        }
+        String instance = below.get().name();
+        List<ActionRequest> steps = new ArrayList<>();
+        if (can(Level.INSTANCES, ActionType.START, instance) && !isStartQueued(instance)) {
+            steps.add(new ActionRequest(new ActionOrder(Level.INSTANCES, ActionType.START, instance), false));
+        }
+        Optional<ActionCondition> runs =
+                Optional.of(new ActionCondition(Level.INSTANCES, service.host(), StateCode.RUNNING.text()));
+        if (type == ActionType.START && can(Level.SERVICES, ActionType.BOOTSTRAP, service.name())) {
+            steps.add(new ActionRequest(
+                    new ActionOrder(Level.SERVICES, ActionType.BOOTSTRAP, service.name()), runs, !steps.isEmpty()));
+        }
+        steps.add(new ActionRequest(order, runs, !steps.isEmpty()));
+        return steps;
+    }
+
+    /** An instance that has just been stopped may still have its old state. */
+    private boolean isDown(InstanceStatus instance) {
+        boolean wasStopped =
+                page.desiredState(Level.INSTANCES.key(instance.name())).stopped();
+        return wasStopped || (instance.code() != StateCode.RUNNING && !actions.isNodeAt(instance.ip()));
+    }
+
+    private boolean isStartQueued(String instance) {
+        String key = Level.INSTANCES.key(instance);
+        return actions.actions().values().stream()
+                .anyMatch(action -> action.order().type() == ActionType.START
+                        && action.order().key().equals(key)
+                        && !action.isStuck());
+    }
+
+    /**
+     * Restarts the slaves one after the other. Then the first slave that can be promoted takes over the role of the master, which restarts
+     * last.
+     */
+    List<ActionRequest> rollingRestart(List<ServiceStatus> services) {
+        List<ServiceStatus> slaves = services.stream()
+                .filter(service -> !isMaster(service))
+                .sorted(Comparator.comparing(ServiceStatus::name))
+                .toList();
+        List<ActionRequest> steps = new ArrayList<>();
+        slaves.forEach(slave -> restart(slave, steps));
+        services.stream().filter(ActionSequences::isMaster).forEach(master -> {
+            slaves.stream()
+                    .filter(slave -> slave.kind().equals(master.kind())
+                            && slave.cluster().equals(master.cluster())
+                            && can(Level.SERVICES, ActionType.PROMOTE, slave.name()))
+                    .findFirst()
+                    .ifPresent(slave -> addSwitch(master, slave, steps));
+            restart(master, steps);
+        });
+        return steps;
+    }
+
+    private static void restart(ServiceStatus service, List<ActionRequest> steps) {
+        steps.add(new ActionRequest(
+                new ActionOrder(Level.SERVICES, ActionType.RESTART, service.name()), !steps.isEmpty()));
+    }
+
+    /** Makes a slave the master, and the master a slave. */
+    List<ActionRequest> switchMaster(ServiceStatus master, ServiceStatus slave) {
+        List<ActionRequest> steps = new ArrayList<>();
+        addSwitch(master, slave, steps);
+        return steps;
+    }
+
+    /** If no node can demote the master, that step fails, and an operator confirms that it was done in another way. */
+    private static void addSwitch(ServiceStatus master, ServiceStatus slave, List<ActionRequest> steps) {
+        steps.add(new ActionRequest(
+                new ActionOrder(Level.SERVICES, ActionType.DEMOTE, master.name(), Optional.of(slave.name())),
+                !steps.isEmpty()));
+        steps.add(new ActionRequest(
+                new ActionOrder(Level.SERVICES, ActionType.PROMOTE, slave.name(), Optional.of(master.name())),
+                !steps.isEmpty()));
+    }
+
+    static boolean isMaster(ServiceStatus service) {
+        return service.role().equals(ServiceInfo.MASTER);
+    }
+}

@@ -1,0 +1,218 @@
+package io.arewealive.core.fleet.operation;
+
+import io.arewealive.core.consensus.state.ResourceMaintenance;
+import io.arewealive.core.fleet.action.Action;
+import io.arewealive.core.fleet.action.ActionOptions;
+import io.arewealive.core.fleet.action.ActionOrder;
+import io.arewealive.core.fleet.action.ActionRequest;
+import io.arewealive.core.fleet.action.ActionType;
+import io.arewealive.core.fleet.action.MasterRules;
+import io.arewealive.core.fleet.registry.RegistrySnapshot;
+import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.settings.ServiceSettings;
+import io.arewealive.core.settings.keys.FormerNames;
+import io.arewealive.heartbeat.InstanceStatus;
+import io.arewealive.heartbeat.ServiceStatus;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Section;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Requests actions on services and instances, and changes what the cluster monitors. The methods throw a {@link RejectedException} if that
+ * is not possible.
+ *
+ * @param context the node that executes the operations
+ */
+public record ServiceOperations(OperationContext context) {
+
+    /**
+     * Requests an action on each selected service, including the preparation that it needs. Services on which no node can run the action
+     * are skipped, unless that applies to all of them.
+     *
+     * @return the queued actions
+     */
+    public List<Action> act(ActionType type, TargetSelection selection, ActionOptions options) {
+        return request(selection, options, (selected, sequences) -> {
+            List<String> unable = unable(Level.SERVICES, type, names(selected), sequences);
+            requireAble(Level.SERVICES, type, unable, selected.size());
+            if (type == ActionType.PROMOTE) { // only for an early answer: the rule is applied when the action starts
+                MasterRules rules = sequences.actions().masterRules();
+                names(selected).stream()
+                        .filter(name -> !unable.contains(name))
+                        .forEach(name -> ActionOperations.rejectIf(rules.promoteRefusal(Level.SERVICES.key(name))));
+            }
+            return selected.stream()
+                    .filter(service -> !unable.contains(service.name()))
+                    .flatMap(service -> sequences.of(type, service).stream())
+                    .toList();
+        });
+    }
+
+    /** Restarts the selected services one after the other, the master last. Returns the queued actions. */
+    public List<Action> rollingRestart(TargetSelection selection, ActionOptions options) {
+        return request(selection, options, (selected, sequences) -> {
+            List<String> unable = unable(Level.SERVICES, ActionType.RESTART, names(selected), sequences);
+            if (!unable.isEmpty()) {
+                requireAble(Level.SERVICES, ActionType.RESTART, unable, unable.size());
+            }
+            return sequences.rollingRestart(selected);
+        });
+    }
+
+    /**
+     * Replaces a master by one of its slaves. Returns the queued actions.
+     *
+     * @param selection the new master, or a cluster whose first suitable slave becomes the master
+     */
+    public List<Action> switchMaster(TargetSelection selection, ActionOptions options) {
+        return request(selection, options, this::switchMaster);
+    }
+
+    private List<ActionRequest> switchMaster(List<ServiceStatus> selected, ActionSequences sequences) {
+        List<String> masters =
+                names(selected.stream().filter(ActionSequences::isMaster).toList());
+        if (masters.size() > 1) {
+            throw new RejectedException(
+                    String.join(", ", masters) + " are masters; name the slave that is to replace one of them");
+        }
+        ServiceStatus slave = selected.stream()
+                .filter(service ->
+                        !ActionSequences.isMaster(service) && ServiceRecord.responds(service.code(), service.problem()))
+                .filter(service -> sequences.can(Level.SERVICES, ActionType.PROMOTE, service.name()))
+                .findFirst()
+                .orElseThrow(() -> new RejectedException("none of "
+                        + selected.stream().map(ServiceStatus::name).collect(Collectors.joining(", "))
+                        + " is a running slave that can be promoted; set awa.services."
+                        + selected.get(0).name() + ".promote in the settings of a node"));
+        ActionOperations.rejectIf(sequences.actions().masterRules().switchRefusal(Level.SERVICES.key(slave.name())));
+        ServiceStatus master = context.status().get().sections().of(Section.SERVICES).stream()
+                .filter(ActionSequences::isMaster)
+                .filter(service ->
+                        service.kind().equals(slave.kind()) && service.cluster().equals(slave.cluster()))
+                .findFirst()
+                .orElseThrow(() -> new RejectedException(
+                        "there is no master for " + slave.name() + " to replace; to make it the master: ",
+                        Remedies.promote(slave.name())));
+        return sequences.switchMaster(master, slave);
+    }
+
+    /** Determines the actions for the selected services. */
+    private interface Plan {
+        List<ActionRequest> actions(List<ServiceStatus> selected, ActionSequences sequences);
+    }
+
+    private List<Action> request(TargetSelection selection, ActionOptions options, Plan plan) {
+        ClusterStatus status = context.status().get();
+        List<ServiceStatus> selected = status.sections().of(Section.SERVICES).stream()
+                .filter(selection::matches)
+                .toList();
+        if (selected.isEmpty()) {
+            throw new RejectedException(wording -> "no service matches " + selection.text() + "; "
+                    + wording.name(Remedies.listServices()) + " shows all");
+        }
+        return add(plan.actions(selected, sequences(status)), options);
+    }
+
+    private static List<String> names(List<ServiceStatus> services) {
+        return services.stream().map(ServiceStatus::name).toList();
+    }
+
+    /** Requests the start or stop of each selected instance, with the same rules as {@link #act}. */
+    public List<Action> actOnInstances(ActionType type, TargetSelection selection, ActionOptions options) {
+        ClusterStatus status = context.status().get();
+        List<String> selected = status.sections().of(Section.INSTANCES).stream()
+                .filter(selection::matches)
+                .map(InstanceStatus::name)
+                .toList();
+        if (selected.isEmpty()) {
+            throw new RejectedException(wording -> "no instance matches " + selection.text() + "; "
+                    + wording.name(Remedies.listMachines()) + " shows all");
+        }
+        List<String> unable = unable(Level.INSTANCES, type, selected, sequences(status));
+        requireAble(Level.INSTANCES, type, unable, selected.size());
+        return add(
+                selected.stream()
+                        .filter(name -> !unable.contains(name))
+                        .map(name -> new ActionRequest(new ActionOrder(Level.INSTANCES, type, name), false))
+                        .toList(),
+                options);
+    }
+
+    private List<Action> add(List<ActionRequest> requests, ActionOptions options) {
+        return new ActionOperations(context)
+                .add(requests.stream()
+                        .map(request -> request.withOptions(options))
+                        .toList());
+    }
+
+    private ActionSequences sequences(ClusterStatus status) {
+        return new ActionSequences(
+                context.registry(), context.actions(), status.sections().of(Section.INSTANCES));
+    }
+
+    private static List<String> unable(Level level, ActionType type, List<String> names, ActionSequences sequences) {
+        return names.stream().filter(name -> !sequences.can(level, type, name)).toList();
+    }
+
+    /** Rejects a request if no target supports the action. */
+    private static void requireAble(Level level, ActionType type, List<String> unable, int all) {
+        if (unable.size() == all) {
+            throw new RejectedException("no node can " + type.word() + " " + String.join(", ", unable) + "; set awa."
+                    + level.word() + "." + unable.get(0) + "." + type.word()
+                    + " in the settings of a node, and restart that node");
+        }
+    }
+
+    /**
+     * Adds or replaces a service that is in no node's settings.
+     *
+     * @param settings its settings, by the last part of their keys
+     */
+    public void define(String name, Map<String, String> settings) {
+        try {
+            ServiceSettings.forAllNodes(name, settings).probe(ServiceSettings.probeProviders());
+        } catch (IllegalArgumentException e) {
+            throw new RejectedException(String.valueOf(e.getMessage()));
+        }
+        Map<String, String> stored = new TreeMap<>(); // under the names that all versions know
+        settings.forEach((part, text) -> stored.put(FormerNames.formerPart(part), text));
+        context.require(records -> new Change(
+                new KvWrite.Set(ServiceRecords.DEFINITIONS.key(name), ServiceRecords.DEFINITIONS.write(stored), 0)));
+    }
+
+    /** Deletes a service that is in no node's settings. */
+    public void delete(String name) {
+        context.require(records -> {
+            long revision = records.revision(ServiceRecords.DEFINITIONS, name);
+            if (revision == 0) {
+                throw new RejectedException("no service " + name
+                        + " is in the store; to remove one from the settings of a node, edit these");
+            }
+            return new Change(ServiceRecords.DEFINITIONS.deleteAt(revision, name));
+        });
+    }
+
+    /**
+     * Returns the change that puts a resource into maintenance, or ends its maintenance if there is no window.
+     *
+     * @param key the key of a service, an instance or a check
+     */
+    public static Function<RecordSnapshot, Change> maintenance(String key, Optional<ResourceMaintenance> window) {
+        return records -> new Change(ServiceRecords.DESIRED_STATES.writeAt(
+                records.revision(ServiceRecords.DESIRED_STATES, key),
+                key,
+                RegistrySnapshot.of(records).desiredState(key).withMaintenance(window)));
+    }
+}

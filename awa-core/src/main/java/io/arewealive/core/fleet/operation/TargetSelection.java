@@ -1,0 +1,60 @@
+package io.arewealive.core.fleet.operation;
+
+import io.arewealive.heartbeat.InstanceStatus;
+import io.arewealive.heartbeat.ServiceStatus;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeStatus;
+
+/**
+ * Selects the services or instances that a command applies to.
+ *
+ * @param group a name, a cluster of services, a host, {@code local} for the host of the node that executes the command, or {@code all}
+ * @param type a kind or a mode, or {@code all}
+ * @param localHost the host of the node that executes the command
+ */
+public record TargetSelection(String group, String type, String localHost) {
+
+    /** Selects everything. */
+    public static final String ALL = "all";
+
+    private static final String LOCAL = "local";
+
+    /** Creates a selection for the node that has this view of the cluster. */
+    public static TargetSelection of(String group, String type, ClusterStatus status) {
+        return new TargetSelection(
+                group,
+                type,
+                status.nodes().stream()
+                        .filter(node -> node.id().equals(status.viewerId()))
+                        .map(NodeStatus::host)
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    /** Returns whether a service is selected. */
+    public boolean matches(ServiceStatus service) {
+        return isIn(service.name(), service.cluster(), service.host()) && isOf(service.kind(), service.mode());
+    }
+
+    /** Returns whether an instance is selected. */
+    public boolean matches(InstanceStatus instance) {
+        return isIn(instance.name(), "", instance.ip()) && isOf("instance", instance.provider());
+    }
+
+    private boolean isIn(String name, String cluster, String host) {
+        return group.equals(ALL)
+                || group.equals(name)
+                || (!cluster.isEmpty() && group.equals(cluster))
+                || group.equals(host)
+                || (group.equals(LOCAL) && host.equals(localHost));
+    }
+
+    private boolean isOf(String kind, String mode) {
+        return type.equals(ALL) || type.equals(kind) || type.equals(mode);
+    }
+
+    /** Returns a description for the end of a message. */
+    public String text() {
+        return "\"" + group + "\"" + (type.equals(ALL) ? "" : " and \"" + type + "\"");
+    }
+}

@@ -1,0 +1,72 @@
+package io.arewealive.core.fleet.probe;
+
+import io.arewealive.core.security.ClientTls;
+import io.arewealive.heartbeat.Finding;
+import io.arewealive.heartbeat.StateCode;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks when the certificate of a server and that of its issuer expire. Further certificates of the chain may be unused, such as an old
+ * cross-signed root. So may the issuer's, if clients trust a copy of it that is valid for longer.
+ *
+ * @param least for how long both must remain valid
+ * @param trust the trusted certificates in PEM format; if empty, those of the Java installation
+ */
+record CertificateExpiry(Duration least, Optional<Path> trust) {
+
+    Finding check(Instant now, Certificate... chain) {
+        List<X509Certificate> sent = Arrays.stream(chain)
+                .filter(X509Certificate.class::isInstance)
+                .map(X509Certificate.class::cast)
+                .toList();
+        if (sent.isEmpty()) {
+            return Finding.RUNNING;
+        }
+        X509Certificate own = sent.get(0);
+        Instant limit = now.plus(least);
+        Optional<Instant> issuer = endOfIssuer(own, sent.subList(1, sent.size()))
+                .filter(end -> end.isBefore(limit))
+                .filter(any -> endOfIssuer(own, ClientTls.trusted(trust))
+                        .filter(end -> !end.isBefore(limit))
+                        .isEmpty());
+        return Stream.concat(Stream.of(end(own)), issuer.stream())
+                .min(Comparator.naturalOrder())
+                .filter(end -> end.isBefore(limit))
+                .map(end -> Finding.of(
+                        end(own).isBefore(now) ? StateCode.WRONG_ANSWER : StateCode.CERTIFICATE_ENDS,
+                        "the certificate" + (end.equals(end(own)) ? "" : " of its issuer") + " is valid until " + end))
+                .orElse(Finding.RUNNING);
+    }
+
+    private static Optional<Instant> endOfIssuer(X509Certificate own, Collection<X509Certificate> candidates) {
+        return candidates.stream()
+                .filter(each -> each.getSubjectX500Principal().equals(own.getIssuerX500Principal()))
+                .filter(each -> hasSigned(each, own))
+                .map(CertificateExpiry::end)
+                .max(Comparator.naturalOrder());
+    }
+
+    private static boolean hasSigned(X509Certificate issuer, X509Certificate own) {
+        try {
+            own.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private static Instant end(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+}

@@ -1,0 +1,128 @@
+package io.arewealive.core.fleet.probe;
+
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.process.ProgramCall;
+import io.arewealive.exec.Execution;
+import io.arewealive.exec.Execution.ExecutionOutcome;
+import io.arewealive.heartbeat.Finding;
+import io.arewealive.heartbeat.Probe;
+import io.arewealive.heartbeat.ProbeProvider;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.part.PartSettings;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Runs a program that reports the state of the service with its exit code, like the plugins of Nagios ("Nagios Plugin API", Nagios Core 4
+ * documentation).
+ */
+public final class CommandProbe implements Probe, ProbeContext.ContextAware {
+
+    private static final int WARNING = 1;
+    private static final int CRITICAL = 2;
+    private static final int UNKNOWN = 3;
+    private static final int NOT_EXECUTABLE = 126;
+    private static final int NOT_FOUND = 127;
+
+    private final String name;
+    private final Function<Duration, ProgramCall> callFactory;
+    private volatile Optional<NodeExec> exec = Optional.empty();
+
+    /** @param command a shell command line */
+    public CommandProbe(String name, String command) {
+        this(name, timeout -> ProgramCall.of(List.of("/bin/sh", "-c", command), timeout));
+    }
+
+    private CommandProbe(String name, Function<Duration, ProgramCall> job) {
+        this.name = name;
+        this.callFactory = job;
+    }
+
+    /** Creates a probe that runs a call which the node allows. Processes that the program leaves behind are ended. */
+    public static CommandProbe of(String name, ProgramCall job) {
+        var ended = new ProgramCall(job.argv(), job.user(), job.directory(), job.environment(), job.timeout(), false);
+        return new CommandProbe(name, timeout -> ended);
+    }
+
+    /** Creates these probes. */
+    public static final class Provider implements ProbeProvider {
+        @Override
+        public String kind() {
+            return "command";
+        }
+
+        @Override
+        public Probe create(PartSettings settings) {
+            return new CommandProbe(settings.name(), settings.require("command"));
+        }
+
+        @Override
+        public boolean isOfOneNode() {
+            return true;
+        }
+    }
+
+    @Override
+    public void setContext(ProbeContext context) {
+        exec = Optional.of(context.exec());
+    }
+
+    @Override
+    public Finding look(Instant now, Duration timeout) throws InterruptedException {
+        return findingOf(run(timeout));
+    }
+
+    /** Runs the command as the status of a machine, which fails if that is stopped. One that is missing or does not finish tells nothing. */
+    public Finding machineState(Duration timeout) throws InterruptedException {
+        Execution run = run(timeout);
+        boolean hasAnswered = run.exitCode().orElse(NOT_EXECUTABLE) != NOT_EXECUTABLE
+                && run.exitCode().getAsLong() != NOT_FOUND;
+        return run.isDone()
+                ? Finding.RUNNING
+                : new Finding(
+                        hasAnswered ? StateCode.STOPPED : StateCode.UNKNOWN,
+                        findingOf(run).detail());
+    }
+
+    private Execution run(Duration timeout) throws InterruptedException {
+        return exec.orElseThrow().runUnrecorded("service " + name, callFactory.apply(timeout));
+    }
+
+    private static Finding findingOf(Execution run) {
+        if (run.outcome() == ExecutionOutcome.NOT_BEGUN) {
+            return Finding.of(StateCode.UNKNOWN, "the command cannot be started: " + run.err());
+        }
+        if (run.exitCode().isEmpty()) {
+            return Finding.of(StateCode.WRONG_ANSWER, firstLine(run).orElse("it did not finish"));
+        }
+        int code = (int) run.exitCode().getAsLong();
+        return switch (code) {
+            case 0 -> Finding.RUNNING;
+            case WARNING -> Finding.of(StateCode.DEGRADED, ended(code, run));
+            case CRITICAL -> Finding.of(StateCode.WRONG_ANSWER, ended(code, run));
+            case UNKNOWN -> Finding.of(StateCode.UNKNOWN, ended(code, run));
+            default ->
+                Finding.of(
+                        StateCode.WRONG_ANSWER,
+                        "exit code " + code
+                                + firstLine(run).map(line -> ": " + line).orElse(""));
+        };
+    }
+
+    private static String ended(int code, Execution run) {
+        return firstLine(run).orElse("exit code " + code);
+    }
+
+    /** Returns the first line, without the performance data that plugins append. */
+    private static Optional<String> firstLine(Execution run) {
+        return Stream.of(run.out(), run.err())
+                .flatMap(String::lines)
+                .map(line -> line.split("\\|", 2)[0].strip())
+                .filter(line -> !line.isEmpty())
+                .findFirst();
+    }
+}

@@ -1,0 +1,44 @@
+package io.arewealive.core.fleet.probe;
+
+import io.arewealive.heartbeat.Finding;
+import io.arewealive.heartbeat.Probe;
+import io.arewealive.heartbeat.StateCode;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Probes an instance. It counts as running when its provider reports that and it can be reached; until both are true it is pending. */
+public final class InstanceProbe implements Probe {
+
+    private final Probe provider;
+    private final Probe reach;
+
+    /**
+     * Creates a probe.
+     *
+     * @param provider reports whether the instance should be running
+     * @param reach determines whether it can be reached
+     */
+    public InstanceProbe(Probe provider, Probe reach) {
+        this.provider = provider;
+        this.reach = reach;
+    }
+
+    @Override
+    public StateCode silent() {
+        return StateCode.PENDING;
+    }
+
+    @Override
+    public Finding look(Instant now, Duration timeout) throws Exception {
+        Finding said = provider.look(now, timeout);
+        if (said.code() != StateCode.RUNNING) {
+            return said;
+        }
+        Finding reached = reach.look(now, timeout); // an exception means that it is pending, too
+        return reached.code() == StateCode.RUNNING
+                ? reached
+                : Finding.of(
+                        StateCode.PENDING,
+                        reached.detail().orElse(reached.code().text()));
+    }
+}

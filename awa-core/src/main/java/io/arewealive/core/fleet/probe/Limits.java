@@ -1,0 +1,22 @@
+package io.arewealive.core.fleet.probe;
+
+import io.arewealive.core.settings.keys.FormerNames;
+import io.arewealive.part.PartSettings;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads the limit of a probe. Checks and stored services keep the names with which they were written, so each name has a former one. */
+final class Limits {
+
+    private Limits() {}
+
+    static <T> Optional<T> find(PartSettings settings, String name, Function<String, T> reader) {
+        String former = FormerNames.formerPart(name);
+        Optional<T> value = settings.find(name, reader);
+        Optional<T> formerValue = settings.find(former, reader);
+        if (value.isPresent() && formerValue.isPresent()) {
+            throw new IllegalArgumentException(former + " is the former name of " + name + "; remove one of them");
+        }
+        return value.or(() -> formerValue);
+    }
+}

@@ -1,0 +1,142 @@
+package io.arewealive.core.fleet.registry;
+
+import io.arewealive.core.fleet.action.Action;
+import io.arewealive.core.fleet.service.DesiredServiceState;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.LocalCheck;
+import io.arewealive.core.fleet.service.ServiceHosts;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.records.StoredRecord;
+import io.arewealive.heartbeat.ActionStatus.ActionState;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Determines why a problem of a service causes no alert. */
+public final class AlertSuppression {
+
+    private AlertSuppression() {}
+
+    /**
+     * Returns the first cause that explains the state of a service; empty if it should cause an alert.
+     *
+     * @param key of the service, the instance or the check
+     * @param host the host that it runs on
+     */
+    public static Optional<String> findCause(
+            String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
+        DesiredServiceState desired = snapshot.desiredState(key);
+        return desired.maintenanceAt(now)
+                .map(rest ->
+                        "in maintenance until " + rest.until() + (rest.reason().isEmpty() ? "" : ": " + rest.reason()))
+                .or(() -> runningAction(key, snapshot)
+                        .filter(action -> !action.isRepeatedStart())
+                        .map(action -> "action " + action.id() + " is running: "
+                                + action.order().text()))
+                .or(() -> desired.stopped() ? Optional.of("it was stopped by an action") : Optional.empty())
+                .or(() -> desired.acknowledgement()
+                        .filter(seen -> since(key, snapshot).equals(Optional.of(seen.since())))
+                        .map(seen -> "acknowledged by " + seen.by()))
+                .or(() -> Level.of(key) == Level.SERVICES ? instance(host, snapshot) : Optional.empty())
+                .or(() -> Level.of(key) == Level.CHECKS ? failedDependencyOf(key, snapshot) : Optional.empty())
+                .or(() -> Level.of(key) == Level.CHECKS
+                        ? status.nodes().stream()
+                                .filter(node ->
+                                        node.name().equals(LocalCheck.of(key).node()))
+                                .findFirst()
+                                .flatMap(AlertSuppression::cause)
+                        : node(host, status).or(() -> probers(key, host, snapshot, status)));
+    }
+
+    private static Optional<Instant> since(String key, RegistrySnapshot snapshot) {
+        return record(key, snapshot).map(ServiceRecord::since);
+    }
+
+    private static Optional<ServiceRecord> record(String key, RegistrySnapshot snapshot) {
+        return Optional.ofNullable(snapshot.states().get(key)).flatMap(StoredRecord::record);
+    }
+
+    /** Returns the cause if the check that this one depends on fails on the same node. */
+    private static Optional<String> failedDependencyOf(String key, RegistrySnapshot snapshot) {
+        String node = LocalCheck.of(key).node();
+        return record(key, snapshot)
+                .map(record -> record.info().cluster())
+                .filter(depends -> !depends.isEmpty())
+                .filter(depends -> record(new LocalCheck(depends, node).key(), snapshot)
+                        .filter(other -> ServiceRecord.isFailedCheck(other.code()))
+                        .isPresent())
+                .map(AlertSuppression::failedDependency);
+    }
+
+    /** Returns the cause for checks that depend on a failed one. */
+    public static String failedDependency(String check) {
+        return "the check " + check + " fails on the same node";
+    }
+
+    /** Returns the action that is running on a resource. */
+    static Optional<Action> runningAction(String key, RegistrySnapshot snapshot) {
+        return snapshot.actions().values().stream()
+                .flatMap(read -> read.record().stream())
+                .filter(action ->
+                        action.is(ActionState.RUNNING) && action.order().key().equals(key))
+                .findFirst();
+    }
+
+    /** Returns the cause if the instance that the service runs on is known not to run. */
+    private static Optional<String> instance(String host, RegistrySnapshot snapshot) {
+        return snapshot.states().tailMap(Level.INSTANCES.key("")).entrySet().stream()
+                .takeWhile(each -> Level.of(each.getKey()) == Level.INSTANCES)
+                .filter(each -> each.getValue()
+                        .record()
+                        .filter(record -> record.info().host().equals(host)
+                                && record.code() != StateCode.RUNNING
+                                && record.code() != StateCode.UNKNOWN)
+                        .isPresent())
+                .findFirst()
+                .map(each -> "instance " + Level.nameIn(each.getKey()) + " is " + text(each.getValue()));
+    }
+
+    private static String text(StoredRecord<ServiceRecord> read) {
+        return read.record().orElseThrow().code().text();
+    }
+
+    /** Returns the cause if every node on the host is known to be away or in maintenance. */
+    private static Optional<String> node(String host, ClusterStatus status) {
+        List<NodeStatus> nodes = status.nodes().stream()
+                .filter(node -> ServiceHosts.isOf(node, host))
+                .toList();
+        List<String> causes =
+                nodes.stream().flatMap(node -> cause(node).stream()).toList();
+        return causes.size() == nodes.size() ? causes.stream().findFirst() : Optional.empty();
+    }
+
+    /** Returns the cause if all nodes that have the service are in maintenance, and either it is local to them, or none of them probes it. */
+    private static Optional<String> probers(String key, String host, RegistrySnapshot snapshot, ClusterStatus status) {
+
+        List<NodeStatus> nodes = status.nodes().stream()
+                .filter(node -> Optional.ofNullable(
+                                snapshot.probers().get(node.id().toString()))
+                        .flatMap(StoredRecord::record)
+                        .filter(prober -> prober.services().contains(key))
+                        .isPresent())
+                .toList();
+        return nodes.stream()
+                        .allMatch(node -> node.maintenance().isPresent()
+                                && (ServiceHosts.isLoopback(host) || node.state() != NodeState.ONLINE))
+                ? nodes.stream().findFirst().flatMap(AlertSuppression::cause)
+                : Optional.empty();
+    }
+
+    private static Optional<String> cause(NodeStatus node) {
+        if (node.maintenance().isPresent()) {
+            return Optional.of(node.name() + " is in maintenance");
+        }
+        return node.state() == NodeState.ONLINE || node.state() == NodeState.UNKNOWN
+                ? Optional.empty()
+                : Optional.of(node.state().describe(node.name()));
+    }
+}

@@ -1,0 +1,158 @@
+package io.arewealive.core.fleet.registry;
+
+import io.arewealive.core.consensus.state.ResourceMaintenance;
+import io.arewealive.core.fleet.action.Action;
+import io.arewealive.core.fleet.action.ActionsSnapshot;
+import io.arewealive.core.fleet.service.DesiredServiceState;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.LocalCheck;
+import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.ScheduledCheck;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.StoredRecord;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The records of monitoring at one moment. Immutable.
+ *
+ * @param states the states of services, instances and checks, by key
+ * @param desiredStates the states that operators want them to be in, by key
+ * @param probers the nodes that can monitor something, by their ids
+ * @param checks the scheduled checks, by name
+ * @param actions the actions that have not been completed, by id
+ */
+public record RegistrySnapshot(
+        SortedMap<String, StoredRecord<ServiceRecord>> states,
+        SortedMap<String, StoredRecord<DesiredServiceState>> desiredStates,
+        SortedMap<String, StoredRecord<Prober>> probers,
+        SortedMap<String, StoredRecord<ScheduledCheck>> checks,
+        SortedMap<Long, StoredRecord<Action>> actions) {
+
+    /** Returns the records of monitoring in this snapshot. */
+    public static RegistrySnapshot of(RecordSnapshot records) {
+        return records.derived(RegistrySnapshot.class, RegistrySnapshot::read);
+    }
+
+    private static RegistrySnapshot read(RecordSnapshot records) {
+        SortedMap<String, StoredRecord<ServiceRecord>> states = new TreeMap<>();
+        for (Level level : Level.values()) {
+            records.all(ServiceRecords.statesOf(level)).forEach((name, stored) -> {
+                String key = level.key(name);
+                if (level != Level.CHECKS || LocalCheck.isLocalCheck(key)) { // clients can write arbitrary keys there
+                    states.put(key, stored);
+                }
+            });
+        }
+        SortedMap<Long, StoredRecord<Action>> actions = new TreeMap<>();
+        records.all(ActionRecords.ACTIONS)
+                .values()
+                .forEach(stored -> stored.record().ifPresent(action -> actions.put(action.id(), stored)));
+        return new RegistrySnapshot(
+                states,
+                records.all(ServiceRecords.DESIRED_STATES),
+                records.all(ServiceRecords.PROBERS),
+                records.all(ServiceRecords.CHECKS),
+                actions);
+    }
+
+    /** Returns whether there are no monitored resources, scheduled checks and actions. */
+    public boolean isEmpty() {
+        return states.isEmpty() && checks.isEmpty() && actions.isEmpty();
+    }
+
+    /** Returns the keys of all scheduled checks on all nodes. The set is modifiable. */
+    public Set<String> scheduledCheckKeys(ClusterStatus status) {
+        return checks.keySet().stream()
+                .flatMap(check -> status.nodes().stream().map(node -> new LocalCheck(check, node.name()).key()))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** Returns false for a check that is no longer scheduled; its states are deleted a moment later. */
+    boolean isScheduledOrNoCheck(String key) {
+        return Level.of(key) != Level.CHECKS
+                || checks.containsKey(LocalCheck.of(key).check());
+    }
+
+    /** Returns the nodes that can monitor something and are online, as observed by this node, which itself always counts. */
+    public List<Prober> availableProbers(ClusterStatus status) {
+        return probers.values().stream()
+                .flatMap(each -> each.record().stream())
+                .filter(prober -> isAvailable(prober.node(), status))
+                .toList();
+    }
+
+    private static boolean isAvailable(NodeId id, ClusterStatus status) {
+        return status.nodes().stream()
+                .filter(node -> node.id().equals(id))
+                .map(NodeStatus::state)
+                .anyMatch(state -> state == NodeState.ONLINE || id.equals(status.viewerId()));
+    }
+
+    /** Returns when the next of the current maintenance windows ends; {@link Instant#MAX} if there is none. */
+    Instant nextMaintenanceEnd(Instant now) {
+        return desiredStates.values().stream()
+                .flatMap(read -> read.record().stream())
+                .flatMap(desired -> desired.maintenanceAt(now).stream())
+                .map(ResourceMaintenance::until)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
+    }
+
+    /** Returns whether a resource exists, even if it has not been probed yet. */
+    public boolean isKnown(String key) {
+        return states.containsKey(key)
+                || probers.values().stream()
+                        .flatMap(read -> read.record().stream())
+                        .anyMatch(prober -> prober.services().contains(key));
+    }
+
+    /** Returns the state that operators want a resource to be in. */
+    public DesiredServiceState desiredState(String key) {
+        return Optional.ofNullable(desiredStates.get(key))
+                .flatMap(StoredRecord::record)
+                .orElse(DesiredServiceState.DEFAULT);
+    }
+
+    /** Returns a write that replaces the desired state of a resource unless it has changed since this snapshot. */
+    public KvWrite desiredStateWrite(String key, DesiredServiceState desired) {
+        StoredRecord<DesiredServiceState> stored = desiredStates.get(key);
+        return ServiceRecords.DESIRED_STATES.writeAt(stored == null ? 0 : stored.revision(), key, desired);
+    }
+
+    /** The role that an action has given a service overrides the one in its settings. */
+    ServiceRecord withCurrentRole(String key, ServiceRecord record) {
+        return desiredState(key).role().map(record::withRole).orElse(record);
+    }
+
+    /** Returns the input for decisions about actions. */
+    public ActionsSnapshot actionsSnapshot(ClusterStatus status, Instant now) {
+        SortedMap<Long, Action> readable = new TreeMap<>();
+        actions.forEach((id, read) -> read.record().ifPresent(action -> readable.put(id, action)));
+        Map<String, ServiceRecord> known = new HashMap<>();
+        states.forEach((key, read) -> read.record().ifPresent(record -> known.put(key, withCurrentRole(key, record))));
+        return new ActionsSnapshot(
+                readable,
+                availableProbers(status),
+                known,
+                key -> desiredState(key).maintenanceAt(now).isPresent(),
+                key -> desiredState(key).stopped(),
+                status.nodes(),
+                now);
+    }
+}

@@ -1,0 +1,201 @@
+package io.arewealive.core.fleet.registry;
+
+import io.arewealive.check.CheckStatus;
+import io.arewealive.core.fleet.action.ActionType;
+import io.arewealive.core.fleet.action.MasterRules;
+import io.arewealive.core.fleet.service.ServiceInfo;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
+import io.arewealive.core.settings.ServiceSettings;
+import io.arewealive.heartbeat.ActionStatus;
+import io.arewealive.heartbeat.ActionStatus.ActionState;
+import io.arewealive.heartbeat.ServiceStatus;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Section;
+import io.arewealive.status.Sections;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The problems of services, instances, checks and actions, with their remedies. */
+public final class ServiceProblems {
+
+    /** How many problems of one kind are listed. */
+    static final int MAX_PROBLEMS = 20;
+
+    /** How long the first run of a check may take, including its repair, before a missing result is a problem. */
+    private static final Duration FIRST_RUN_TIMEOUT = Duration.ofMinutes(5);
+
+    private ServiceProblems() {}
+
+    /**
+     * Returns the problems of services, instances, checks and actions. Without a quorum there are none, because that is reported as a
+     * problem of its own.
+     */
+    public static List<Problem> of(Sections sections, Instant now, Wording wording) {
+        if (!wording.hasQuorum()) {
+            return List.of();
+        }
+        Instant soon = now.minus(FIRST_RUN_TIMEOUT);
+        List<Problem> problems = new ArrayList<>();
+        sections.of(Section.SERVICES).stream()
+                .filter(service -> service.code() != StateCode.RUNNING)
+                .forEach(service -> problems.add(problem(
+                        ProblemCode.SERVICE_DOWN,
+                        "service " + service.name(),
+                        judged(service.code(), service.previous(), service.cause()),
+                        service.problem(),
+                        service.cause(),
+                        service.node()
+                                .map(node -> "repair the cause on " + service.host() + ", where " + node
+                                        + " probes it; if it has commands to stop and start: "
+                                        + wording.name(Remedies.restart(service.name())))
+                                .orElse("start a node whose settings have awa.services." + service.name()))));
+        sections.of(Section.INSTANCES).stream()
+                .filter(instance -> instance.code() != StateCode.RUNNING && instance.code() != StateCode.STOPPED)
+                .forEach(instance -> problems.add(problem(
+                        ProblemCode.MACHINE_DOWN,
+                        "instance " + instance.name(),
+                        judged(instance.code(), instance.previous(), instance.cause()),
+                        instance.problem(),
+                        instance.cause(),
+                        instance.node()
+                                .map(node -> "check whether " + node + " can reach " + instance.ip())
+                                .orElse("start a node with the provider " + instance.provider()))));
+        sections.of(Section.CHECKS).stream()
+                .filter(check -> check.code() != StateCode.RUNNING)
+                .filter(check ->
+                        check.code() != StateCode.NO_HEARTBEAT || check.since().isBefore(soon))
+                .forEach(check -> problems.add(problem(
+                        ProblemCode.CHECK_FAILED,
+                        "check " + check.name() + " on " + check.node(),
+                        check.code(),
+                        check.problem(),
+                        check.cause(),
+                        remedy(check, wording))));
+        problems.sort(Comparator.comparing(Problem::severity).reversed()); // the least severe ones are summarized
+        List<Problem> listed = summarized(problems, wording);
+        listed.addAll(severalMasters(sections.of(Section.SERVICES), wording));
+        sections.of(Section.ACTIONS).stream()
+                .filter(action -> action.state() == ActionState.FAILED || action.state() == ActionState.UNKNOWN)
+                .limit(MAX_PROBLEMS)
+                .forEach(action -> listed.add(stuckAction(action, wording)));
+        return listed;
+    }
+
+    /** A start that is repeated is no cause, and must not hide the failure that the probe has found. */
+    private static StateCode judged(StateCode shown, Optional<StateCode> probed, Optional<String> cause) {
+        return shown == StateCode.STARTING && cause.isEmpty()
+                ? probed.filter(code -> code != StateCode.RUNNING).orElse(shown)
+                : shown;
+    }
+
+    private static String remedy(CheckStatus check, Wording wording) {
+        if (check.code() == StateCode.UNKNOWN) {
+            return "start that node, or see its log; if the check is no longer needed: "
+                    + wording.name(Remedies.unscheduleCheck(check.name()));
+        }
+        return "repair it on that node"
+                + (check.cause().isPresent()
+                        ? ""
+                        : "; to acknowledge the problem: " + wording.name(Remedies.acknowledgeCheck(check.name())));
+    }
+
+    private static List<Problem> severalMasters(List<ServiceStatus> services, Wording wording) {
+        Map<List<String>, List<String>> byGroup = new LinkedHashMap<>();
+        for (ServiceStatus service : services) {
+            if (service.role().equals(ServiceInfo.MASTER)) {
+                byGroup.computeIfAbsent(List.of(service.kind(), service.cluster()), unused -> new ArrayList<>())
+                        .add(service.name());
+            }
+        }
+        byGroup.entrySet()
+                .removeIf(group -> group.getValue().size() < 2
+                        || !isIntended(group.getKey().get(0), group.getKey().get(1), services));
+        return byGroup.values().stream()
+                .limit(MAX_PROBLEMS)
+                .map(names -> new Problem(
+                        ProblemCode.SEVERAL_MASTERS,
+                        Severity.CRITICAL,
+                        "services",
+                        MasterRules.severalMasters(names),
+                        MasterRules.severalMastersRemedy(wording)))
+                .toList();
+    }
+
+    /** Loaded only when it is needed. */
+    private static final class Probes {
+        static final Set<String> KINDS = ServiceSettings.probeProviders().keySet();
+    }
+
+    /** Services form a group by chance if they have no cluster, no promote, and the default kind: their probe, or "service" in Java. */
+    private static boolean isIntended(String kind, String cluster, List<ServiceStatus> services) {
+        boolean isDefaultKind = kind.equals("service") || Probes.KINDS.contains(kind);
+        return !isDefaultKind
+                || !cluster.isEmpty()
+                || services.stream()
+                        .anyMatch(each -> each.kind().equals(kind)
+                                && each.cluster().isEmpty()
+                                && each.actions().contains(ActionType.PROMOTE.word()));
+    }
+
+    private static Problem problem(
+            ProblemCode kind,
+            String subject,
+            StateCode code,
+            Optional<String> problem,
+            Optional<String> cause,
+            String remedy) {
+        return new Problem(
+                kind,
+                Severity.of(code, cause),
+                subject,
+                code.text()
+                        + problem.map(what -> ": " + what).orElse("")
+                        + cause.map(why -> " (" + why + ")").orElse(""),
+                remedy);
+    }
+
+    /** Failed actions block those that wait for them. */
+    private static Problem stuckAction(ActionStatus action, Wording wording) {
+        return new Problem(
+                ProblemCode.ACTION_FAILED,
+                Severity.WARNING,
+                "action " + action.id(),
+                action.action() + " " + action.name() + " went wrong: "
+                        + action.problem().orElse(""),
+                ActionType.find(action.action()).orElseThrow().remedy(action.id(), wording));
+    }
+
+    private static List<Problem> summarized(List<Problem> problems, Wording wording) {
+        List<Problem> listed = new ArrayList<>(problems.subList(0, Math.min(problems.size(), MAX_PROBLEMS)));
+        if (problems.size() > MAX_PROBLEMS) {
+            List<Problem> rest = problems.subList(MAX_PROBLEMS, problems.size());
+            listed.add(new Problem(
+                    ProblemCode.MORE_PROBLEMS,
+                    rest.stream()
+                            .map(Problem::severity)
+                            .max(Severity::compareTo)
+                            .orElse(Severity.WARNING),
+                    "services",
+                    rest.size() + " more have problems: "
+                            + rest.stream()
+                                    .limit(MAX_PROBLEMS)
+                                    .map(problem -> problem.subject().replace("service ", ""))
+                                    .collect(Collectors.joining(", "))
+                            + (rest.size() > MAX_PROBLEMS ? ", …" : ""),
+                    "list all services: " + wording.name(Remedies.listServices())));
+        }
+        return listed;
+    }
+}

@@ -1,0 +1,162 @@
+package io.arewealive.core.fleet.registry;
+
+import io.arewealive.check.CheckSeal;
+import io.arewealive.core.fleet.service.DesiredServiceState;
+import io.arewealive.core.fleet.service.DesiredServiceState.Acknowledgement;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.ScheduledCheck;
+import io.arewealive.core.fleet.service.ServiceInfo;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.records.RecordBuilder;
+import io.arewealive.core.records.RecordFields;
+import io.arewealive.core.records.RecordType;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.node.NodeId;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The records of monitored services, instances and checks. */
+public final class ServiceRecords {
+
+    /** What operators want of a service, an instance or a check, by its key. */
+    public static final RecordType<DesiredServiceState> DESIRED_STATES = RecordType.in(
+            "wish/",
+            (desired, fields) -> fields.put("stopped", desired.stopped())
+                    .put("status", desired.role())
+                    .putMaintenance(desired.maintenance())
+                    .put("seenBy", desired.acknowledgement().map(Acknowledgement::by))
+                    .put(
+                            "seenSince",
+                            desired.acknowledgement()
+                                    .map(Acknowledgement::since)
+                                    .map(Instant::toString)),
+            fields -> new DesiredServiceState(
+                    fields.findText("status"),
+                    fields.flag("stopped", false),
+                    fields.maintenance(),
+                    fields.findText("seenBy").map(by -> new Acknowledgement(by, fields.time("seenSince")))));
+
+    /** The definition of a service that is in no node's settings: its settings, by the last part of their keys. */
+    public static final RecordType<Map<String, String>> DEFINITIONS = RecordType.in(
+            "plan/",
+            (settings, fields) -> fields.putObject("settings", nested -> settings.forEach(nested::put)),
+            fields -> {
+                RecordFields nested = fields.object("settings");
+                Map<String, String> settings = new TreeMap<>();
+                nested.names().forEach(key -> settings.put(key, nested.text(key)));
+                return settings;
+            });
+
+    /** A scheduled check, by its name. */
+    public static final RecordType<ScheduledCheck> CHECKS = RecordType.in(
+            "checks/",
+            (check, fields) -> fields.put("type", check.type())
+                    .put("depends", check.depends())
+                    .put("interval", check.interval())
+                    .put("check", check.check())
+                    .put("author", check.author())
+                    .put("since", check.since())
+                    .put("seal", check.seal().map(CheckSeal::id))
+                    .put("expires", check.seal().map(seal -> seal.expires().toString()))
+                    .put("signature", check.seal().map(CheckSeal::signature)),
+            fields -> new ScheduledCheck(
+                    fields.text("type"),
+                    fields.text("depends"),
+                    fields.duration("interval"),
+                    fields.text("check"),
+                    fields.text("author"),
+                    fields.time("since"),
+                    fields.findText("seal")
+                            .map(id -> new CheckSeal(id, fields.time("expires"), fields.text("signature")))));
+
+    /** What a node can monitor, by the id of the node. */
+    public static final RecordType<Prober> PROBERS =
+            RecordType.in("prober/", ServiceRecords::write, ServiceRecords::prober);
+
+    /** The state of a service, an instance or a check, by its key. */
+    public static final RecordType<ServiceRecord> STATES = RecordType.in(
+            "",
+            (service, fields) -> fields.put("ip", service.info().host())
+                    .put("kind", service.info().kind())
+                    .put("mode", service.info().mode())
+                    .put("status", service.info().role())
+                    .put("cluster", service.info().cluster())
+                    .put("code", service.code().code())
+                    .put("state", service.code().text())
+                    .put("since", service.since())
+                    .put("flapping", service.flapping())
+                    .put("first", service.monitoredSince())
+                    .put("quiet", service.suppressed())
+                    .put("previous", service.previous().map(StateCode::code))
+                    .put("problem", service.problem()),
+            fields -> new ServiceRecord(
+                    new ServiceInfo(
+                            fields.text("kind"),
+                            fields.text("mode"),
+                            fields.text("status"),
+                            fields.text("cluster"),
+                            fields.text("ip")),
+                    StateCode.find(fields.text("code")).orElse(StateCode.UNKNOWN),
+                    fields.time("since"),
+                    fields.findText("previous").flatMap(StateCode::find),
+                    fields.findText("problem"),
+                    fields.flag("flapping"),
+                    fields.time("first"),
+                    fields.flag("quiet", false)));
+
+    private static final Map<Level, RecordType<ServiceRecord>> STATES_BY_LEVEL = Arrays.stream(Level.values())
+            .collect(Collectors.toMap(Function.identity(), level -> STATES.below(level.key(""))));
+
+    private ServiceRecords() {}
+
+    /** Returns the type of the records that contain the states of one level, by the names of the resources. */
+    static RecordType<ServiceRecord> statesOf(Level level) {
+        return Objects.requireNonNull(STATES_BY_LEVEL.get(level));
+    }
+
+    private static void write(Prober prober, RecordBuilder fields) {
+        fields.put("name", prober.name())
+                .put("since", prober.since())
+                .put("services", List.copyOf(prober.services()))
+                .put(
+                        "settings", // one for each service, in the same order
+                        prober.services().stream()
+                                .map(key -> prober.fingerprints().getOrDefault(key, ""))
+                                .toList())
+                .putObject("actions", nested -> prober.actions().forEach(nested::put))
+                .put("unreachable", List.copyOf(prober.unreachable().orElseGet(TreeSet::new)));
+    }
+
+    private static Prober prober(RecordFields fields) {
+        RecordFields actions = fields.object("actions");
+        SortedMap<String, List<String>> actionsByKey = new TreeMap<>();
+        actions.names().forEach(each -> actionsByKey.put(each, actions.texts(each)));
+        List<String> services = fields.texts("services");
+        List<String> settings = fields.texts("settings");
+        SortedMap<String, String> fingerprints = new TreeMap<>();
+        for (int i = 0; i < Math.min(services.size(), settings.size()); i++) {
+            if (!settings.get(i).isEmpty()) {
+                fingerprints.put(services.get(i), settings.get(i));
+            }
+        }
+        return new Prober(
+                new NodeId(UUID.fromString(fields.name())),
+                fields.text("name"),
+                fields.time("since"),
+                new TreeSet<>(services),
+                actionsByKey,
+                fingerprints,
+                fields.has("unreachable") ? Optional.of(new TreeSet<>(fields.texts("unreachable"))) : Optional.empty());
+    }
+}

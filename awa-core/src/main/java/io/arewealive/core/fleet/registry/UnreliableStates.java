@@ -1,0 +1,79 @@
+package io.arewealive.core.fleet.registry;
+
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.ServiceHosts;
+import io.arewealive.core.fleet.service.ServiceInfo;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The problems of services whose state can be "running" although they fail. */
+final class UnreliableStates {
+    /** The default kinds of the services whose probes certainly examine their host. A command may examine anything. */
+    private static final Set<String> OF_THE_HOST = Set.of("tcp", "http", "ssh", "memcached", "redis", "process");
+
+    private UnreliableStates() {}
+
+    /** The failures of these are too short for a console that polls. */
+    static List<Problem> flapping(
+            Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {
+        return records.entrySet().stream()
+                .filter(each -> status.quorum() && each.getValue().flapping())
+                .filter(each -> AlertSuppression.findCause(
+                                each.getKey(), each.getValue().info().host(), page, status, now)
+                        .isEmpty())
+                .limit(ServiceProblems.MAX_PROBLEMS)
+                .map(each -> new Problem(
+                        ProblemCode.SERVICE_FLAPPING,
+                        Severity.WARNING,
+                        subject(each.getKey()),
+                        "it is flapping: it fails and recovers again and again",
+                        "see its events and its own log; this problem ends when it has been stable for ten minutes"))
+                .toList();
+    }
+
+    /** On several hosts, one loopback address stands for several programs, of which only one is probed. */
+    static List<Problem> localToSeveral(
+            Map<String, ServiceRecord> records, Collection<Prober> available, List<NodeStatus> nodes) {
+        return records.entrySet().stream()
+                .filter(each -> Level.of(each.getKey()) == Level.SERVICES
+                        && isLocal(each.getValue().info()))
+                .map(Map.Entry::getKey)
+                .filter(key -> countHosts(key, available, nodes) > 1)
+                .limit(ServiceProblems.MAX_PROBLEMS)
+                .map(key -> new Problem(
+                        ProblemCode.SERVICE_SETTINGS_DIFFER,
+                        Severity.WARNING,
+                        subject(key),
+                        "several hosts have it as a local service, but only one of them probes it",
+                        "give it another name on each host, or use a scheduled check, which every node runs"))
+                .toList();
+    }
+
+    private static boolean isLocal(ServiceInfo info) {
+        return ServiceHosts.isLoopback(info.host()) && OF_THE_HOST.contains(info.kind());
+    }
+
+    private static long countHosts(String key, Collection<Prober> available, List<NodeStatus> nodes) {
+        return available.stream()
+                .filter(prober -> prober.services().contains(key))
+                .flatMap(prober -> nodes.stream().filter(node -> node.id().equals(prober.node())))
+                .map(NodeStatus::host)
+                .filter(host -> !host.startsWith("127.") && !ServiceHosts.isLoopback(host))
+                .distinct()
+                .count();
+    }
+
+    private static String subject(String key) {
+        return Level.of(key).singular() + " " + Level.nameIn(key);
+    }
+}

@@ -1,0 +1,27 @@
+package io.arewealive.core.fleet.service;
+
+/** A scheduled check on one node, monitored by that node alone. */
+public record LocalCheck(String check, String node) {
+
+    /** Returns whether a key contains the name of a check and that of a node. */
+    public static boolean isLocalCheck(String key) {
+        return Level.nameIn(key).matches("[^/]+/[^/]+");
+    }
+
+    /** Returns the check with this key. */
+    public static LocalCheck of(String key) {
+        String name = Level.nameIn(key);
+        int slash = name.indexOf('/');
+        return new LocalCheck(name.substring(0, slash), name.substring(slash + 1));
+    }
+
+    /** Returns the name under which it is monitored, such as {@code disk/db-1}. */
+    public String name() {
+        return check + "/" + node;
+    }
+
+    /** Returns the key that identifies it. */
+    public String key() {
+        return Level.CHECKS.key(name());
+    }
+}

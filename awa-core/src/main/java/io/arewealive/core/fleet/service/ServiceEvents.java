@@ -1,0 +1,201 @@
+package io.arewealive.core.fleet.service;
+
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.consensus.state.Flapping;
+import io.arewealive.heartbeat.Finding;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Compares the current state of a service with its stored record, and determines the new record and the event that reports the change. Has
+ * no side effects.
+ *
+ * @param record the record to store
+ * @param notice the event to publish, if any
+ */
+public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> notice) {
+
+    /** While a service is flapping, changes of its state are stored no more often than this. */
+    private static final Duration FLAPPING_WRITE_INTERVAL = Duration.ofSeconds(10);
+
+    private static final String CAUSE = "cause";
+
+    /**
+     * The state of a service, an instance or a check at one time.
+     *
+     * @param level its level
+     * @param name its name
+     * @param info its current description
+     * @param finding its confirmed state
+     * @param flapping the result of flap detection
+     * @param at the time
+     */
+    public record CurrentState(
+            Level level, String name, ServiceInfo info, Finding finding, Flapping flapping, Instant at) {}
+
+    /**
+     * Returns the record and event to write; empty if nothing has changed.
+     *
+     * @param before the stored record
+     * @param isNew whether to publish an event if there is no stored record
+     * @param cause why the state causes no alert, if there is a reason
+     */
+    public static Optional<ServiceEvents> of(
+            Optional<ServiceRecord> before, CurrentState now, boolean isNew, Optional<String> cause) {
+        if (before.isEmpty()) {
+            return Optional.of(new ServiceEvents(
+                    new ServiceRecord(
+                            now.info(),
+                            now.finding().code(),
+                            now.at(),
+                            Optional.empty(),
+                            now.finding().detail(),
+                            false,
+                            now.at(),
+                            cause.isPresent()),
+                    Optional.of(now)
+                            .filter(any -> isNew)
+                            .map(any -> notice(
+                                    now,
+                                    Optional.empty(),
+                                    (now.level() == Level.CHECKS ? ": " : " is new: ") + message(now),
+                                    cause))));
+        }
+        ServiceRecord stored = before.get();
+        boolean flaps = now.flapping().flapping();
+        if (flaps && stored.flapping()) {
+            boolean isOld = !stored.since().isAfter(now.at().minus(FLAPPING_WRITE_INTERVAL));
+            return stored.code() != now.finding().code() && isOld
+                    ? Optional.of(new ServiceEvents(
+                            newRecord(stored, now, stored.suppressed()),
+                            Optional.empty())) // shown in status without an event
+                    : changed(stored, now);
+        }
+        if (flaps != stored.flapping()) {
+            String text = flaps
+                    ? " is flapping: " + Flapping.START_THRESHOLD + " changes within " + Flapping.WINDOW.toMinutes()
+                            + " minutes, now " + message(now) + "; further changes are not reported until it is stable"
+                    : " is stable again: " + message(now);
+            return Optional.of(changeWithEvent(stored, now, notice(now, Optional.of(stored.code()), text, cause)));
+        }
+        if (stored.suppressed()
+                && cause.isEmpty()
+                && stored.code() == now.finding().code()) {
+            return Optional.of(changeWithEvent(
+                    stored, now, notice(now, Optional.of(stored.code()), ": still " + message(now), cause)));
+        }
+        return stored.code() == now.finding().code()
+                ? changed(stored, now)
+                : Optional.of(changeWithEvent(
+                        stored, now, notice(now, Optional.of(stored.code()), ": " + message(now), cause)));
+    }
+
+    /** Stores changes of the description and the problem without an event, because the state is the same. */
+    private static Optional<ServiceEvents> changed(ServiceRecord stored, CurrentState now) {
+        Optional<String> problem =
+                stored.code() == now.finding().code() ? now.finding().detail() : stored.problem();
+        return stored.info().equals(now.info()) && stored.problem().equals(problem)
+                ? Optional.empty()
+                : Optional.of(new ServiceEvents(
+                        new ServiceRecord(
+                                now.info(),
+                                stored.code(),
+                                stored.since(),
+                                stored.previous(),
+                                problem,
+                                stored.flapping(),
+                                stored.monitoredSince(),
+                                stored.suppressed()),
+                        Optional.empty()));
+    }
+
+    private static ServiceEvents changeWithEvent(ServiceRecord stored, CurrentState now, ClusterEventDraft notice) {
+        return new ServiceEvents(newRecord(stored, now, notice.details().containsKey(CAUSE)), Optional.of(notice));
+    }
+
+    private static ServiceRecord newRecord(ServiceRecord stored, CurrentState now, boolean isQuiet) {
+        boolean isSame = stored.code() == now.finding().code();
+        return new ServiceRecord(
+                now.info(),
+                now.finding().code(),
+                isSame ? stored.since() : now.at(),
+                isSame ? stored.previous() : Optional.of(stored.code()),
+                now.finding().detail(),
+                now.flapping().flapping(),
+                stored.monitoredSince(),
+                isQuiet);
+    }
+
+    /** Returns the event for a resource that is no longer monitored. A check that succeeded causes none. */
+    public static Optional<ClusterEventDraft> removed(String key, ServiceRecord stored) {
+        return removed(key, stored, " is no longer monitored");
+    }
+
+    /** Returns the event for a removed resource, with this text after its name. A check that succeeded causes none. */
+    public static Optional<ClusterEventDraft> removed(String key, ServiceRecord stored, String text) {
+        Level level = Level.of(key);
+        String name = Level.nameIn(key);
+        if (level == Level.CHECKS && stored.code() == StateCode.RUNNING) {
+            return Optional.empty();
+        }
+        Map<String, String> details = details(level, name, stored.info());
+        details.put("state", "removed");
+        details.put("previous_state", stored.code().text());
+        details.put("previous_code", stored.code().code());
+        return Optional.of(new ClusterEventDraft(level.event(), Severity.INFO, name, name + text, details));
+    }
+
+    private static ClusterEventDraft notice(
+            CurrentState now, Optional<StateCode> previous, String text, Optional<String> cause) {
+        Map<String, String> details = details(now.level(), now.name(), now.info());
+        details.put("state", now.finding().code().text());
+        details.put("code", now.finding().code().code());
+        previous.ifPresent(code -> {
+            details.put("previous_state", code.text());
+            details.put("previous_code", code.code());
+        });
+        cause.ifPresent(why -> details.put(CAUSE, why));
+        if (now.flapping().flapping()) {
+            details.put("flapping", "true");
+        }
+        return new ClusterEventDraft(
+                now.level().event(),
+                cause.isPresent() || isNormal(now) ? Severity.INFO : severity(now),
+                now.name(),
+                now.name()
+                        + text
+                        + cause.filter(why -> !why.isEmpty())
+                                .map(why -> " (" + why + ")")
+                                .orElse(""),
+                details);
+    }
+
+    /** The start of flapping stands for all further failures, even if the service happens to run. */
+    private static Severity severity(CurrentState now) {
+        Severity own = Severity.of(now.finding().code());
+        return own == Severity.INFO && now.flapping().flapping() ? Severity.WARNING : own;
+    }
+
+    /** Stopped instances are normal; a service that is missing because of one is reported by itself. */
+    private static boolean isNormal(CurrentState now) {
+        return now.level() == Level.INSTANCES && now.finding().code() == StateCode.STOPPED;
+    }
+
+    private static Map<String, String> details(Level level, String name, ServiceInfo info) {
+        Map<String, String> details = new TreeMap<>();
+        details.put("type", level.word());
+        details.put("name", name);
+        details.put("ip", info.host());
+        return details;
+    }
+
+    private static String message(CurrentState now) {
+        return now.finding().code().text()
+                + now.finding().detail().map(detail -> ": " + detail).orElse("");
+    }
+}

@@ -1,3 +1,0 @@
-/** Models the actions on services and instances: what they wait for, and which node runs them. */
-@org.jspecify.annotations.NullMarked
-package io.arewealive.core.monitoring.action;

@@ -1,3 +1,0 @@
-/** Executes monitoring commands in the format of ScrambleDB. */
-@org.jspecify.annotations.NullMarked
-package io.arewealive.core.monitoring.command;

@@ -1,3 +1,0 @@
-/** Runs the actions on services and instances that are assigned to this node. */
-@org.jspecify.annotations.NullMarked
-package io.arewealive.core.monitoring.execution;

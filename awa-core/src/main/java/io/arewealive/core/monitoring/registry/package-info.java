@@ -1,3 +1,0 @@
-/** Stores and reads the records of services, instances, checks and actions, and assembles their status. */
-@org.jspecify.annotations.NullMarked
-package io.arewealive.core.monitoring.registry;

@@ -1,0 +1,12 @@
+package io.arewealive.core.fleet.probe;
+
+import io.arewealive.core.records.StoredTexts;
+import org.junit.jupiter.api.Test;
+
+class ProviderInstancesRecordTest {
+
+    @Test
+    void formatIsThatOfReleasedVersions() {
+        StoredTexts.assertUnchanged("instances", ProviderInstances.RECORDS);
+    }
+}
