@@ -25,9 +25,9 @@ open module io.arewealive.core {
             io.arewealive.test;
     exports io.arewealive.core.failover.jobs to
             io.arewealive.test;
-    exports io.arewealive.core.failover.rules to
+    exports io.arewealive.core.failover.leadership.rules to
             io.arewealive.test;
-    exports io.arewealive.core.failover.schedule to
+    exports io.arewealive.core.failover.jobs.rules to
             io.arewealive.test;
     exports io.arewealive.core.records to
             io.arewealive.test;

@@ -94,8 +94,8 @@ record CoreRules(String root) {
     /** Packages without side effects: no I/O, threads, clock, random source or logging. */
     private static final Set<String> PURE = Set.of(
             "consensus",
-            "failover.rules",
-            "failover.schedule",
+            "failover.leadership.rules",
+            "failover.jobs.rules",
             "fleet.action",
             "fleet.service",
             "remedy",

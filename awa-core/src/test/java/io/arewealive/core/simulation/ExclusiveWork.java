@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.raft.Epoch;
-import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.jobs.rules.JobDecision;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

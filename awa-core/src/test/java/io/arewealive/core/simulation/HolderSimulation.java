@@ -15,7 +15,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Freshness;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.lock.SimLocks;
-import io.arewealive.core.failover.rules.LeaseTiming;
+import io.arewealive.core.failover.leadership.rules.LeaseTiming;
 import io.arewealive.core.storage.log.MemoryDisk;
 import io.arewealive.kv.KvChange;
 import io.arewealive.node.ChangeHash;

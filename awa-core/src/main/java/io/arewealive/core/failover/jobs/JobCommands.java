@@ -2,12 +2,12 @@ package io.arewealive.core.failover.jobs;
 
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.schedule.JobDecision;
-import io.arewealive.core.failover.schedule.JobEntry;
-import io.arewealive.core.failover.schedule.JobEvents;
-import io.arewealive.core.failover.schedule.RunLease;
-import io.arewealive.core.failover.schedule.ScheduledRun;
-import io.arewealive.core.failover.schedule.StoredJob;
+import io.arewealive.core.failover.jobs.rules.JobDecision;
+import io.arewealive.core.failover.jobs.rules.JobEntry;
+import io.arewealive.core.failover.jobs.rules.JobEvents;
+import io.arewealive.core.failover.jobs.rules.RunLease;
+import io.arewealive.core.failover.jobs.rules.ScheduledRun;
+import io.arewealive.core.failover.jobs.rules.StoredJob;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.arewealive.core.failover.jobs;
 
 import io.arewealive.core.base.values.PersistentMap;
 import io.arewealive.core.base.wire.Protocol;
-import io.arewealive.core.failover.schedule.JobEntry;
-import io.arewealive.core.failover.schedule.JobSnapshot;
-import io.arewealive.core.failover.schedule.RunLease;
-import io.arewealive.core.failover.schedule.ScheduledRun;
-import io.arewealive.core.failover.schedule.StoredJob;
+import io.arewealive.core.failover.jobs.rules.JobEntry;
+import io.arewealive.core.failover.jobs.rules.JobSnapshot;
+import io.arewealive.core.failover.jobs.rules.RunLease;
+import io.arewealive.core.failover.jobs.rules.ScheduledRun;
+import io.arewealive.core.failover.jobs.rules.StoredJob;
 import io.arewealive.core.records.RawRecords;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.StoredRecord;

@@ -1,9 +1,9 @@
 package io.arewealive.core.failover.jobs;
 
-import io.arewealive.core.failover.schedule.JobEntry;
-import io.arewealive.core.failover.schedule.JobEvents;
-import io.arewealive.core.failover.schedule.JobSnapshot;
-import io.arewealive.core.failover.schedule.ScheduledRun;
+import io.arewealive.core.failover.jobs.rules.JobEntry;
+import io.arewealive.core.failover.jobs.rules.JobEvents;
+import io.arewealive.core.failover.jobs.rules.JobSnapshot;
+import io.arewealive.core.failover.jobs.rules.ScheduledRun;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.core.records.RecordUpdates.Change;

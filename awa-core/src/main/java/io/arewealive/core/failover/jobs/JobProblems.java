@@ -1,7 +1,7 @@
 package io.arewealive.core.failover.jobs;
 
-import io.arewealive.core.failover.schedule.JobEvents;
-import io.arewealive.core.failover.schedule.JobHealth;
+import io.arewealive.core.failover.jobs.rules.JobEvents;
+import io.arewealive.core.failover.jobs.rules.JobHealth;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.core.records.StoredRecord;

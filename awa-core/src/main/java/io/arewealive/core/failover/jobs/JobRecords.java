@@ -1,9 +1,9 @@
 package io.arewealive.core.failover.jobs;
 
-import io.arewealive.core.failover.schedule.JobDefinition;
-import io.arewealive.core.failover.schedule.RunLease;
-import io.arewealive.core.failover.schedule.ScheduledRun;
-import io.arewealive.core.failover.schedule.StoredJob;
+import io.arewealive.core.failover.jobs.rules.JobDefinition;
+import io.arewealive.core.failover.jobs.rules.RunLease;
+import io.arewealive.core.failover.jobs.rules.ScheduledRun;
+import io.arewealive.core.failover.jobs.rules.StoredJob;
 import io.arewealive.core.records.RecordBuilder;
 import io.arewealive.core.records.RecordFields;
 import io.arewealive.core.records.RecordSnapshot;

@@ -1,9 +1,9 @@
 package io.arewealive.core.failover.jobs;
 
-import io.arewealive.core.failover.schedule.JobEntry;
-import io.arewealive.core.failover.schedule.JobHealth;
-import io.arewealive.core.failover.schedule.JobSnapshot;
-import io.arewealive.core.failover.schedule.QueueProgress;
+import io.arewealive.core.failover.jobs.rules.JobEntry;
+import io.arewealive.core.failover.jobs.rules.JobHealth;
+import io.arewealive.core.failover.jobs.rules.JobSnapshot;
+import io.arewealive.core.failover.jobs.rules.QueueProgress;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.RunStatus;

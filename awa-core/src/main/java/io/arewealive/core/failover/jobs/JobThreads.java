@@ -3,7 +3,7 @@ package io.arewealive.core.failover.jobs;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.CallbackPool;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.schedule.ScheduledRun;
+import io.arewealive.core.failover.jobs.rules.ScheduledRun;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
 import io.arewealive.failover.JobTask;

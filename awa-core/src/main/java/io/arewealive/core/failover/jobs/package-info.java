@@ -1,4 +1,4 @@
-/** Scheduled jobs on a node: their records, threads, status and operations. The decisions are in {@code failover.schedule}. */
+/** Scheduled jobs on a node: their records, threads, status and operations. The decisions are in {@code rules}. */
 @NullMarked
 package io.arewealive.core.failover.jobs;
 

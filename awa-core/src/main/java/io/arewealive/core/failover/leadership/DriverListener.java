@@ -1,6 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.failover.DriverRun;
 import io.arewealive.failover.Takeover;
 import java.util.Optional;

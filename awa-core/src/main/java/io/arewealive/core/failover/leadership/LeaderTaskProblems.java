@@ -1,8 +1,8 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.failover.rules.Candidate;
-import io.arewealive.core.failover.rules.ClusterSnapshot;
-import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.leadership.rules.Candidate;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;

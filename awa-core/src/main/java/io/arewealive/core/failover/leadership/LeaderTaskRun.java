@@ -3,7 +3,7 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Backoff;
-import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.show.FailureText;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.rules.Candidate;
-import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
-import io.arewealive.core.failover.rules.Decision;
+import io.arewealive.core.failover.leadership.rules.Candidate;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.leadership.rules.Decision;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.kv.KvValue;

@@ -1,8 +1,8 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
-import io.arewealive.core.failover.rules.Candidate;
-import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.failover.leadership.rules.Candidate;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.node.NodeId;
 

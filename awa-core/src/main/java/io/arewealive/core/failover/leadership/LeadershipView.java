@@ -1,9 +1,9 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.failover.rules.Candidate;
-import io.arewealive.core.failover.rules.ClusterSnapshot.HeldLease;
-import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
-import io.arewealive.core.failover.rules.Succession;
+import io.arewealive.core.failover.leadership.rules.Candidate;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
+import io.arewealive.core.failover.leadership.rules.Succession;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.Failover;
 import io.arewealive.failover.LeadershipStatus;

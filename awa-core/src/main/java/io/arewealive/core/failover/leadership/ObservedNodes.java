@@ -1,6 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.failover.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;

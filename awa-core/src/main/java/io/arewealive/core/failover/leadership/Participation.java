@@ -1,7 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipListener;

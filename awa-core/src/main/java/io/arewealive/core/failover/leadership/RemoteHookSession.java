@@ -1,6 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.failover.Attendance;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.DriverStatus.DriverState;

@@ -1,6 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.failover.LeadershipListener;
 import java.util.Optional;
 

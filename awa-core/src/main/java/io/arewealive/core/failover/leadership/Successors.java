@@ -1,7 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.failover.rules.ClusterSnapshot.LeadershipState;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;

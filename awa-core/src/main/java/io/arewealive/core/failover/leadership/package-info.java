@@ -1,7 +1,4 @@
-/**
- * Runs leader election, scheduled jobs and locks on one node: caches the replicated records, evaluates the rules on one thread and executes
- * their decisions.
- */
+/** Leaderships on a node: their records, tasks, listeners and hooks. The decisions are in {@code rules}. */
 @NullMarked
 package io.arewealive.core.failover.leadership;
 

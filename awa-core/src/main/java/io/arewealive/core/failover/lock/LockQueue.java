@@ -4,7 +4,7 @@ import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.failover.context.ControllerContext;
-import io.arewealive.core.failover.rules.RenewedLease;
+import io.arewealive.core.failover.leadership.rules.RenewedLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.kv.KvWrite;

@@ -4,9 +4,9 @@ import static io.arewealive.core.failover.jobs.JobCluster.JOB;
 import static io.arewealive.core.failover.jobs.JobCluster.WRITER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.failover.schedule.JobDecision;
-import io.arewealive.core.failover.schedule.JobEntry;
-import io.arewealive.core.failover.schedule.ScheduledRun;
+import io.arewealive.core.failover.jobs.rules.JobDecision;
+import io.arewealive.core.failover.jobs.rules.JobEntry;
+import io.arewealive.core.failover.jobs.rules.ScheduledRun;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduleStatus.RunState;

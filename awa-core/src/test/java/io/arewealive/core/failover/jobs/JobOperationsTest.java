@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.failover.schedule.JobDecision;
-import io.arewealive.core.failover.schedule.JobSnapshot;
+import io.arewealive.core.failover.jobs.rules.JobDecision;
+import io.arewealive.core.failover.jobs.rules.JobSnapshot;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.records.StoredTexts;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.schedule.JobDecision;
+import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
 import java.time.Instant;

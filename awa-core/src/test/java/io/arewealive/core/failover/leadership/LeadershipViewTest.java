@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
-import io.arewealive.core.failover.rules.Candidate;
-import io.arewealive.core.failover.rules.LeaderRecord;
+import io.arewealive.core.failover.leadership.rules.Candidate;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.remedy.Wording;

@@ -1,0 +1,113 @@
+package io.arewealive.core.failover.jobs.rules;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Determines which jobs the rules must evaluate, so that a run costs the same however many other jobs there are. */
+final class Agenda {
+
+    private static final Duration MAX_WAIT = Duration.ofDays(1);
+
+    /** The time of the cluster is an estimate, which may go back a little. */
+    private static final Duration CLOCK_JITTER = Duration.ofMillis(100);
+
+    /** If the records of so many jobs change at once, the runs of other nodes wait, so that those of this node begin first. */
+    private static final int BURST = 16;
+
+    private static final long BURST_DELAY_NANOS = Duration.ofMillis(400).toNanos();
+
+    private final Timers<Long> monotonic = new Timers<>();
+    private final Timers<Instant> wallClock = new Timers<>();
+    private Set<String> changed = new LinkedHashSet<>();
+    private Optional<JobSnapshot> last = Optional.empty();
+    private Instant lastWall = Instant.MIN;
+    private boolean areAllDue;
+    private OptionalLong burstNanos = OptionalLong.empty();
+
+    /** Requests the evaluation of a job whose state on this node has changed. */
+    void add(String job) {
+        changed.add(job);
+    }
+
+    void addAll() {
+        areAllDue = true;
+    }
+
+    void addAt(String job, long nanos) {
+        if (nanos != Long.MAX_VALUE) {
+            monotonic.set(job, nanos);
+        }
+    }
+
+    void addAt(String job, Instant time) {
+        wallClock.set(job, time);
+    }
+
+    /** Forgets the times of a job. Its evaluation requests those again that it still needs. */
+    void cancel(String job) {
+        monotonic.cancel(job);
+        wallClock.cancel(job);
+    }
+
+    /**
+     * Returns the jobs that have changed or whose time has come; all of them after a change of the cluster, or if the clock was set back.
+     *
+     * @param local the jobs of this node
+     */
+    Set<String> take(JobSnapshot snapshot, Map<String, ScheduledJob> local, long nowNanos, Instant wall) {
+        Set<String> due = changed;
+        changed = new LinkedHashSet<>();
+        monotonic.addDue(nowNanos, due);
+        wallClock.addDue(wall, due);
+        List<String> written = last.map(before -> snapshot.entries().differences(before.entries()))
+                .orElse(List.of());
+        if (written.size() >= BURST) {
+            burstNanos = OptionalLong.of(nowNanos);
+        }
+        // With a limit on the runs, most of a burst arrives in small portions.
+        boolean isBurst = burstNanos.isPresent() && nowNanos - burstNanos.getAsLong() < BURST_DELAY_NANOS;
+        for (String name : written) {
+            ScheduledJob job = local.get(name);
+            if (!isBurst || (job != null && (job.claim.isPresent() || job.localRun.isPresent()))) {
+                due.add(name);
+            } else {
+                addAt(name, nowNanos + BURST_DELAY_NANOS);
+            }
+        }
+        if (areAllDue
+                || last.filter(snapshot::hasSameCluster).isEmpty()
+                || wall.plus(CLOCK_JITTER).isBefore(lastWall)) {
+            due.addAll(local.keySet());
+            due.addAll(snapshot.entries().keySet());
+        }
+        last = Optional.of(snapshot);
+        lastWall = wall;
+        areAllDue = true;
+        return due;
+    }
+
+    /** Confirms that the taken jobs were evaluated. Otherwise, as after a lack of memory, all are due again. */
+    void evaluated() {
+        areAllDue = false;
+    }
+
+    /** Returns whether any job waits for something else than its due time. */
+    boolean hasShortWaits() {
+        return !monotonic.isEmpty();
+    }
+
+    long deadlineNanos(long nowNanos, Instant wall) {
+        long due = wallClock
+                .first()
+                .map(time -> nowNanos
+                        + (time.isAfter(wall.plus(MAX_WAIT)) ? MAX_WAIT : Duration.between(wall, time)).toNanos())
+                .orElse(Long.MAX_VALUE);
+        return Math.min(due, monotonic.first().orElse(Long.MAX_VALUE));
+    }
+}

@@ -1,0 +1,48 @@
+package io.arewealive.core.failover.jobs.rules;
+
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.failover.JobRun;
+import io.arewealive.internal.Interruption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** An action that the {@link ScheduleRules} request. Actions are executed in the order in which they are returned. */
+public sealed interface JobDecision {
+    /** How long a write may take. */
+    Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** A write to the replicated store. It is applied only if the records on which it is based have not changed. */
+    sealed interface Write extends JobDecision {
+        /** Identifies the write when its outcome is reported to {@link ScheduleRules#written}; 0 if the outcome is not needed. */
+        long number();
+    }
+
+    /** Records a run and grants its lease. */
+    record ClaimRun(long number, JobEntry entry, ScheduledRun run, String exitProofDigest, Duration lease)
+            implements Write {}
+
+    /** Renews the lease of a run. */
+    record RenewRun(long number, long lease) implements Write {}
+
+    /** Records the outcome of a run with its event, and releases its lease unless that is 0. */
+    record EndRun(long number, JobEntry entry, JobEvents.End end, long lease) implements Write {}
+
+    /** Releases the lease of a run whose record has been deleted or replaced. */
+    record ReleaseRun(long number, long lease) implements Write {}
+
+    /** Writes the record of a job. */
+    record StoreJob(long number, JobEntry entry, StoredJob job, Optional<ClusterEventDraft> event) implements Write {}
+
+    /** Runs a job. The end is reported to {@link ScheduleRules#ended}. */
+    record Begin(String name, Instant due, int attempt, long token) implements JobDecision, JobRun {}
+
+    /** Interrupts the run of a job. */
+    record Interrupt(String name, Interruption cause) implements JobDecision {}
+
+    /** Reports when a job that this node has registered runs next; never, if it is paused. */
+    record Announce(String name, String schedule, Optional<Instant> next) implements JobDecision {}
+
+    /** Reports that the due times of a job cannot be determined. */
+    record BrokenJob(String name, RuntimeException cause) implements JobDecision {}
+}

@@ -1,0 +1,72 @@
+package io.arewealive.core.failover.jobs.rules;
+
+import io.arewealive.failover.ScheduleStatus.RunState;
+import io.arewealive.internal.DueTimes;
+import io.arewealive.internal.NextRun;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The records of one job. A revision is 0 if the record does not exist; otherwise an empty content cannot be read.
+ *
+ * @param times the stored schedule; empty if this node cannot evaluate it
+ */
+public record JobEntry(
+        String name,
+        Optional<StoredJob> job,
+        long jobRevision,
+        Optional<ScheduledRun> run,
+        long runRevision,
+        Optional<RunLease> lease,
+        Optional<DueTimes> times) {
+    /** Returns the entry of a job without records. */
+    public static JobEntry absent(String name) {
+        return new JobEntry(name, Optional.empty(), 0, Optional.empty(), 0, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns whether all records can be read. Otherwise the job does not run until an operator deletes them. */
+    public boolean isReadable() {
+        return (job.isPresent() || jobRevision == 0) && (run.isPresent() || runRevision == 0);
+    }
+
+    /** Returns the record of the job, or a substitute for one that only earlier versions have run. */
+    public StoredJob jobOrDefault() {
+        return job.orElseGet(() -> StoredJob.of(new JobDefinition(
+                run.map(ScheduledRun::schedule).orElse(""), true, OptionalLong.empty(), OptionalLong.empty())));
+    }
+
+    /**
+     * Returns up to when these due times count as done. After a change of the schedule, earlier ones are not missed: the job ran by the
+     * former schedule.
+     *
+     * @param registered when this node first knew of them, in case the cluster does not
+     */
+    Instant doneUntil(DueTimes due, Instant registered) {
+        Instant since = job.filter(each -> DueTimes.isSame(each.definition().schedule(), due.text()))
+                .flatMap(StoredJob::since)
+                .orElse(registered);
+        return run.map(last -> {
+                    Instant done =
+                            due.isFixedDelay() ? later(last.due(), last.ended().orElse(last.began())) : last.due();
+                    return DueTimes.isSame(last.schedule(), due.text()) ? done : later(done, since);
+                })
+                .orElse(since);
+    }
+
+    /** Returns the run that follows the stored one, given the next one by the schedule. */
+    Optional<NextRun> next(Optional<NextRun> scheduled, Instant skippedUntil, Instant now) {
+        Instant done = later(run.map(ScheduledRun::due).orElse(Instant.MIN), skippedUntil);
+        return NextRun.choose(
+                scheduled,
+                run.filter(last -> last.state() != RunState.RUNNING)
+                        .flatMap(last -> last.attempt().repetition(last.due())),
+                job.flatMap(StoredJob::requested).filter(done::isBefore),
+                job.filter(StoredJob::isPaused).isPresent(),
+                now);
+    }
+
+    static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+}

@@ -1,0 +1,102 @@
+package io.arewealive.core.failover.jobs.rules;
+
+import io.arewealive.command.Refusal;
+import io.arewealive.internal.DueTimes;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the jobs of this node in the cluster, and removes this node from those that it does not have. Runs do not wait for that. */
+final class JobRegistrations {
+    private static final int MAX_NODES = 20;
+
+    private static final long RETRY_NANOS = Duration.ofMillis(250).toNanos();
+
+    private final Agenda agenda;
+    private final WriteLimit limit;
+
+    /** Before when the record of a job is not written again. */
+    private final Map<String, Long> notBeforeNanos = new HashMap<>();
+
+    JobRegistrations(WriteLimit limit, Agenda agenda) {
+        this.limit = limit;
+        this.agenda = agenda;
+    }
+
+    /** @param job the job, if this node has it or still runs it */
+    Optional<JobDecision> decide(JobEntry entry, @Nullable ScheduledJob job, JobSnapshot snapshot, long nowNanos) {
+        Long notBefore = notBeforeNanos.get(entry.name());
+        if (notBefore != null && nowNanos - notBefore < 0) {
+            agenda.addAt(entry.name(), notBefore);
+            return Optional.empty();
+        }
+        notBeforeNanos.remove(entry.name());
+        if (!snapshot.quorum() || !snapshot.complete() || !entry.isReadable()) {
+            return Optional.empty();
+        }
+        if (job == null) {
+            return entry.job()
+                    .filter(stored ->
+                            stored.nodes().contains(snapshot.self()) && limit.admits(entry.name(), snapshot.self()))
+                    .map(stored -> write(
+                            entry, stored.withNodes(otherNodes(stored, snapshot).toList()), nowNanos));
+        }
+        return job.isRegistered
+                        && job.writtenOver.isEmpty()
+                        && isOutdated(job, entry, snapshot)
+                        && limit.admits(job.name, snapshot.self())
+                ? Optional.of(write(entry, registered(job, entry, snapshot), nowNanos))
+                : Optional.empty();
+    }
+
+    /** Of different definitions, that of the last node counts while that node is online. */
+    private static boolean isOutdated(ScheduledJob job, JobEntry entry, JobSnapshot snapshot) {
+        StoredJob stored = entry.jobOrDefault();
+        List<NodeId> nodes = stored.nodes();
+        if (!nodes.contains(snapshot.self())) {
+            return nodes.stream().filter(snapshot::isOnline).count() < MAX_NODES;
+        }
+        NodeId author = nodes.get(nodes.size() - 1);
+        return (entry.run().isEmpty() && stored.since().isEmpty())
+                || (!stored.definition().equals(job.definition.stored())
+                        && (author.equals(snapshot.self()) || !snapshot.isOnline(author)));
+    }
+
+    private static StoredJob registered(ScheduledJob job, JobEntry entry, JobSnapshot snapshot) {
+        StoredJob stored = entry.jobOrDefault();
+        JobDefinition definition = job.definition.stored();
+        boolean hasRun = entry.run()
+                .filter(run -> DueTimes.isSame(run.schedule(), definition.schedule()))
+                .isPresent();
+        Instant since = stored.since()
+                .filter(time -> DueTimes.isSame(stored.definition().schedule(), definition.schedule()))
+                .orElse(job.since());
+        return stored.withDefinition(definition, hasRun ? Optional.empty() : Optional.of(since))
+                .withNodes(Stream.concat(otherNodes(stored, snapshot), Stream.of(snapshot.self()))
+                        .toList());
+    }
+
+    private static Stream<NodeId> otherNodes(StoredJob job, JobSnapshot snapshot) {
+        return job.nodes().stream()
+                .filter(node ->
+                        !node.equals(snapshot.self()) && snapshot.nodes().containsKey(node));
+    }
+
+    private JobDecision write(JobEntry entry, StoredJob job, long nowNanos) {
+        long timeoutNanos = nowNanos + JobDecision.WRITE_TIMEOUT.toNanos();
+        notBeforeNanos.put(entry.name(), timeoutNanos);
+        agenda.addAt(entry.name(), timeoutNanos);
+        long number = limit.add(entry.name(), nowNanos, outcome -> {
+            if (outcome.isDone() || outcome.isRefused(Refusal.NO_MATCH)) {
+                notBeforeNanos.put(entry.name(), nowNanos + RETRY_NANOS);
+            }
+        });
+        return new JobDecision.StoreJob(number, entry, job, Optional.empty());
+    }
+}

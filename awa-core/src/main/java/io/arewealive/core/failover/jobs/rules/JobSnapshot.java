@@ -1,0 +1,94 @@
+package io.arewealive.core.failover.jobs.rules;
+
+import io.arewealive.core.base.values.PersistentMap;
+import io.arewealive.failover.ScheduleStatus.RunState;
+import io.arewealive.internal.DueTimes;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The jobs and the nodes at one moment, as one node knows them. The maps must not be modified afterwards.
+ *
+ * @param self the id of this node
+ * @param name the name of this node
+ * @param complete whether all records have been read
+ * @param quorum whether this node is up to date and records can be written
+ * @param entries the stored jobs, by name; each is parsed when it is first needed
+ * @param nodes the node table, including this node
+ * @param skippedUntil due times up to this one count as done, because the records of their runs may have been lost
+ */
+public record JobSnapshot(
+        NodeId self,
+        String name,
+        boolean complete,
+        boolean quorum,
+        PersistentMap<Supplier<JobEntry>> entries,
+        Map<NodeId, Member> nodes,
+        Instant skippedUntil) {
+    /**
+     * A node as observed by this one.
+     *
+     * @param isEarlierVersion whether it runs jobs without reading or writing their {@link StoredJob}
+     */
+    public record Member(String name, NodeState state, boolean isEarlierVersion) {}
+
+    /** Returns whether both differ at most in their jobs. */
+    boolean hasSameCluster(JobSnapshot other) {
+        return complete == other.complete
+                && quorum == other.quorum
+                && nodes.equals(other.nodes)
+                && skippedUntil.equals(other.skippedUntil);
+    }
+
+    /** Returns the records of a job, which may have none. */
+    public JobEntry entry(String job) {
+        Supplier<JobEntry> entry = entries.get(job);
+        return entry == null ? JobEntry.absent(job) : entry.get();
+    }
+
+    /** Extends the time up to which a job is done by the skipped due times. Without any, a fixed delay does not begin again. */
+    Instant withSkipped(DueTimes times, Instant done) {
+        return done.isBefore(skippedUntil) && !times.after(done).isAfter(skippedUntil) ? skippedUntil : done;
+    }
+
+    /** Returns whether a node is in the table and online. */
+    public boolean isOnline(NodeId node) {
+        return stateOf(node) == NodeState.ONLINE;
+    }
+
+    NodeState stateOf(NodeId node) {
+        return Optional.ofNullable(nodes.get(node)).map(Member::state).orElse(NodeState.LEFT);
+    }
+
+    /** Returns the names of the nodes that have this job and have not left. */
+    public List<String> nodesOf(JobEntry entry) {
+        return names(entry.jobOrDefault().nodes().stream().flatMap(node -> Stream.ofNullable(nodes.get(node))));
+    }
+
+    /** Returns the names of the nodes that may have any job. */
+    public List<String> earlierVersions() {
+        return names(nodes.values().stream().filter(Member::isEarlierVersion));
+    }
+
+    private static List<String> names(Stream<Member> members) {
+        return members.filter(each -> each.state() != NodeState.LEFT)
+                .map(Member::name)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the last run. One in progress has an unknown outcome if it has no lease, or if its node is not available. */
+    public Optional<ScheduledRun> observedRun(JobEntry entry) {
+        return entry.run().map(run -> {
+            boolean isAvailable = isOnline(run.node()) || stateOf(run.node()) == NodeState.SUSPECT;
+            boolean isLost = !isAvailable || (run.isLeased() && entry.lease().isEmpty());
+            return run.state() == RunState.RUNNING && isLost ? run.lost() : run;
+        });
+    }
+}

@@ -1,0 +1,48 @@
+package io.arewealive.core.failover.jobs.rules;
+
+import io.arewealive.failover.JobOptions;
+import io.arewealive.internal.DueTimes;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The durations that follow from the lease of a job.
+ *
+ * @param lease the longest pause that a run is certain to survive
+ */
+record RunTiming(Duration lease) {
+
+    private static final Duration MIN_DEFAULT = Duration.ofSeconds(3);
+    private static final Duration MAX_DEFAULT = Duration.ofSeconds(30);
+    private static final Duration CONFIRMATION_TIME = Duration.ofSeconds(1);
+
+    /**
+     * Returns the timing of the run that is due at this time.
+     *
+     * @param minimum the lease of leaderships, which outlasts a Raft election
+     */
+    static RunTiming of(JobOptions options, DueTimes times, Instant due, Duration minimum) {
+        Duration interval = longer(Duration.between(due, times.after(due)), MIN_DEFAULT);
+        Duration lease = options.lease().orElse(interval.compareTo(MAX_DEFAULT) < 0 ? interval : MAX_DEFAULT);
+        return new RunTiming(longer(lease, minimum));
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? other : one;
+    }
+
+    /** Returns the interval between renewals. */
+    Duration renewal() {
+        return lease.dividedBy(6);
+    }
+
+    /** Returns for how long a run relies on a renewal. A pause may begin just before the next one, which must be confirmed afterwards. */
+    Duration tenure() {
+        return renewal().plus(lease).plus(CONFIRMATION_TIME);
+    }
+
+    /** Returns the duration of the lease in the store. The time beyond the tenure is for stopping the run and for clock drift. */
+    Duration timeToLive() {
+        return tenure().plus(lease.dividedBy(10));
+    }
+}

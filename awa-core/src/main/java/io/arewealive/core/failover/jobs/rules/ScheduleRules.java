@@ -1,0 +1,503 @@
+package io.arewealive.core.failover.jobs.rules;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.core.failover.leadership.rules.LeaseTiming;
+import io.arewealive.core.failover.leadership.rules.RenewedLease;
+import io.arewealive.failover.JobOptions;
+import io.arewealive.failover.ScheduleStatus.RunState;
+import io.arewealive.internal.DueTimes;
+import io.arewealive.internal.NextRun;
+import io.arewealive.internal.RunHistory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/**
+ * Runs scheduled jobs once in the cluster for each due time.
+ *
+ * <p>The last run of each job is stored in a record. A node that finds a job due writes that it runs it, on condition that the record has
+ * not changed since. One node succeeds, and runs the job only after it has seen its own write. If the node of a run is lost before it
+ * reports the end, the outcome is unknown. The record also states whether another attempt follows.
+ *
+ * <p>The same write grants a lease, and no other run is claimed while it exists. The node renews it until the run has ended, and interrupts
+ * the run before the store can expire it.
+ *
+ * <p>Does no I/O: events and the time are the input, decisions the output. Not thread-safe.
+ */
+public final class ScheduleRules {
+
+    private static final Duration BROKEN_RETRY_DELAY = Duration.ofMinutes(1);
+
+    private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+    private static final int MAX_EARLIER_RUNS = 2_000;
+
+    private final long incarnation;
+    private final Map<String, ScheduledJob> jobs = new LinkedHashMap<>();
+    private final String exitProofDigest;
+    private final AbandonedRuns abandonedRuns;
+    private final Agenda agenda = new Agenda();
+    private final PendingWrites writes = new PendingWrites(agenda);
+    private final WriteLimit runWrites = new WriteLimit(writes);
+    private final WriteLimit otherWrites = new WriteLimit(writes);
+    private final JobRegistrations registrations = new JobRegistrations(otherWrites, agenda);
+    private final ScheduleConflicts conflicts = new ScheduleConflicts();
+    private final RunQueue queue = new RunQueue();
+
+    /** The jobs that wait for the claim of another node, or for a run without a lease. */
+    private final Set<String> waitingForOthers = new HashSet<>();
+
+    /** The jobs whose last run is being stored in a smaller form. */
+    private final Set<String> trimming = new HashSet<>();
+
+    private final JobWatch watch = new JobWatch();
+    private final List<JobDecision> decisions = new ArrayList<>();
+
+    private long deadline = Long.MAX_VALUE;
+    private int simultaneous;
+    private boolean isWaitingForOthers;
+    private boolean isClosing;
+    private OptionalLong leasesLostAt = OptionalLong.empty();
+
+    private LeaseTiming leadershipTiming;
+    private RecordSpace space = RecordSpace.AMPLE;
+
+    /**
+     * Creates the rules for one start of a node.
+     *
+     * @param start the incarnation of this node
+     * @param exitProofDigest the digest of the secret that proves the end of this process; empty if no guard watches it
+     * @param timing that of leaderships; no run has a shorter lease
+     */
+    public ScheduleRules(long start, String exitProofDigest, LeaseTiming timing) {
+        this.incarnation = start;
+        this.exitProofDigest = exitProofDigest;
+        this.abandonedRuns = new AbandonedRuns(start, agenda, otherWrites);
+        this.leadershipTiming = timing;
+    }
+
+    /** Changes the shortest lease of future runs. */
+    public void setTiming(LeaseTiming timing) {
+        leadershipTiming = timing;
+    }
+
+    /** Reports the size of all of AWA's records. */
+    public void setRecordBytes(long bytes) {
+        RecordSpace before = space;
+        space = before.at(bytes);
+        if (space == RecordSpace.EXHAUSTED && before != space) {
+            agenda.addAll();
+        }
+    }
+
+    /** Limits the simultaneous runs of this node. Call it before the first job is registered. */
+    public void limitRuns(int runs) {
+        queue.setLimit(runs);
+    }
+
+    /**
+     * Registers a job on this node.
+     *
+     * @param catchesUp whether a missed due time is made up for later
+     * @param now the wall-clock time. If the cluster does not know the job, earlier due times do not count as missed
+     */
+    public void enter(String name, DueTimes due, boolean catchesUp, JobOptions options, Instant now) {
+        OptionalLong limit =
+                options.timeLimit().stream().mapToLong(Duration::toMillis).findAny();
+        var definition = new ScheduledJob.Definition(
+                due, options, new JobDefinition(due.text(), catchesUp, limit, queue.limit()), now);
+        ScheduledJob job = jobs.computeIfAbsent(name, unused -> new ScheduledJob(name, definition));
+        job.definition = definition;
+        job.isRegistered = !isClosing;
+        job.isAnnounced = false;
+        job.stopNanos = OptionalLong.empty();
+        job.notBeforeNanos = Optional.empty();
+        agenda.add(name);
+    }
+
+    /** Reports that the process with this exit proof has ended, so that the leases of its runs can be released. */
+    public void processEnded(String endedProofDigest) {
+        if (!endedProofDigest.isEmpty()) {
+            abandonedRuns.processEnded(endedProofDigest);
+        }
+    }
+
+    /** Reports the latest time at which the cluster may have forgotten its leases. */
+    public void leasesLostAt(OptionalLong nanos) {
+        if (!nanos.equals(leasesLostAt)) {
+            leasesLostAt = nanos;
+            nanos.ifPresent(lost -> leasesLost(time -> lost - time >= 0));
+        }
+    }
+
+    /** Reports for which times the cluster may have forgotten the leases that existed then. */
+    public void leasesLost(LongPredicate nanos) {
+        agenda.addAll();
+        for (ScheduledJob job : jobs.values()) {
+            // A recovery may apply a claim that had failed, with a token that another node has used.
+            if (job.claim.filter(claim -> nanos.test(claim.sentNanos())).isPresent()) {
+                job.claim = Optional.empty();
+                job.localRun.ifPresent(LocalRun::lose);
+            }
+            job.localRun.ifPresent(local -> local.loseIfBegunAt(nanos));
+        }
+    }
+
+    /** Returns when the rules interrupt the run of a removed job; empty if the caller does so, and the task determines the outcome. */
+    public static Optional<Duration> timeAfterRemoval(JobOptions options) {
+        return options.stopTimeout().or(() -> Optional.of(Duration.ZERO).filter(time -> options.isRerunIfLost()));
+    }
+
+    /** Removes a job from this node. */
+    public void withdraw(String name, long nowNanos) {
+        agenda.add(name);
+        Optional.ofNullable(jobs.get(name))
+                .ifPresent(job -> job.withdraw(timeAfterRemoval(job.definition.options()), nowNanos));
+    }
+
+    /** Removes all jobs from this node, which stops. The stop timeout applies to those that have none. */
+    public void withdrawAll(Duration stopTimeout, long nowNanos) {
+        isClosing = true;
+        agenda.addAll();
+        for (ScheduledJob job : jobs.values()) {
+            job.withdraw(job.definition.options().stopTimeout().or(() -> Optional.of(stopTimeout)), nowNanos);
+        }
+    }
+
+    /** Reports that a run on this node has ended, and what it has thrown. */
+    public void ended(String name, Optional<String> thrown, Instant now) {
+        localRun(name).ifPresent(local -> local.ended(thrown, now));
+        agenda.add(name);
+    }
+
+    /** Reports that a run was not started, because it was interrupted first or its job had just been removed. */
+    public void declined(String name, Instant now) {
+        localRun(name).ifPresent(local -> local.declined(now));
+        agenda.add(name);
+    }
+
+    /** Reports the outcome of a write. */
+    public void written(long number, Outcome outcome) {
+        writes.written(number, outcome);
+    }
+
+    /**
+     * Returns what to do now. Call it at least every ten seconds, because alerts have no deadline.
+     *
+     * @param wall the wall-clock time, which determines what is due
+     */
+    public List<JobDecision> decide(JobSnapshot snapshot, long nowNanos, Instant wall) {
+        Set<String> due = agenda.take(snapshot, jobs, nowNanos, wall);
+        simultaneous = due.size();
+        Consumer<String> evaluate = name -> evaluate(snapshot.entry(name), snapshot, nowNanos, wall);
+        runWrites.resume(evaluate, nowNanos);
+        otherWrites.resume(evaluate, nowNanos);
+        due.forEach(evaluate);
+        if (snapshot.quorum() && snapshot.complete()) {
+            queue.advance(runWrites, evaluate);
+        }
+        agenda.evaluated();
+        decisions.addAll(watch.decide(
+                snapshot, !writes.isEmpty() || !decisions.isEmpty() || agenda.hasShortWaits(), nowNanos, wall));
+        deadline = Math.min(agenda.deadlineNanos(nowNanos, wall), watch.deadlineNanos());
+        boolean hasJobs = !jobs.isEmpty() || !snapshot.entries().isEmpty();
+        isWaitingForOthers = !waitingForOthers.isEmpty() || (hasJobs && !snapshot.quorum());
+        List<JobDecision> now = List.copyOf(decisions);
+        decisions.clear();
+        return now;
+    }
+
+    /** Returns when {@link #decide} must be called again, even if nothing changes. */
+    public long deadlineNanos() {
+        return deadline;
+    }
+
+    /** Returns whether a job waits for a run on another node or for a quorum. Then every change of the available nodes matters. */
+    public boolean isWaitingForOthers() {
+        return isWaitingForOthers;
+    }
+
+    /** Returns whether all jobs are removed, nothing runs on this node, and the end of every run has been recorded. */
+    public boolean isDone() {
+        return jobs.isEmpty();
+    }
+
+    /** Returns when a run that is being interrupted was last renewed, if its lease has expired. */
+    public OptionalLong expiredSince(String name, long nowNanos) {
+        return localRun(name).map(run -> run.lease.expiredSince(nowNanos)).orElseGet(OptionalLong::empty);
+    }
+
+    private Optional<LocalRun> localRun(String name) {
+        return Optional.ofNullable(jobs.get(name)).flatMap(job -> job.localRun);
+    }
+
+    private void evaluate(JobEntry entry, JobSnapshot snapshot, long nowNanos, Instant wall) {
+        String name = entry.name();
+        agenda.cancel(name);
+        waitingForOthers.remove(name);
+        ScheduledJob job = jobs.get(name);
+        if (job != null) {
+            try {
+                decide(job, entry, snapshot, nowNanos, wall);
+            } catch (RuntimeException e) { // the schedule or the stored due time may be beyond the calendar
+                job.notBeforeNanos = Optional.of(nowNanos + BROKEN_RETRY_DELAY.toNanos());
+                agenda.addAt(name, job.notBeforeNanos.get());
+                decisions.add(new JobDecision.BrokenJob(name, e));
+            }
+            conflicts.update(job, entry, snapshot);
+            if (queue.limit().isPresent()) {
+                if (!snapshot.quorum() || !snapshot.complete()) {
+                    queue.keepPlace();
+                }
+                queue.evaluated(name, isClaiming(job, entry, nowNanos), job.localRun);
+            }
+        } else {
+            queue.evaluated(name, false, Optional.empty());
+        }
+        if (job == null || job.localRun.isEmpty()) {
+            abandonedRuns.decide(entry, snapshot, nowNanos).ifPresent(decisions::add);
+            if (space == RecordSpace.EXHAUSTED && snapshot.quorum() && !isClosing) {
+                entry.run().ifPresent(run -> trim(entry, run, snapshot, nowNanos));
+            }
+        }
+        if (!isClosing) {
+            registrations.decide(entry, jobs.get(name), snapshot, nowNanos).ifPresent(decisions::add);
+        }
+    }
+
+    private void trim(JobEntry entry, ScheduledRun run, JobSnapshot snapshot, long nowNanos) {
+        ScheduledRun smaller = space.fit(run);
+        if (run.state() != RunState.RUNNING
+                && !smaller.equals(run)
+                && !trimming.contains(entry.name())
+                && otherWrites.admits(entry.name(), snapshot.self())) {
+            trimming.add(entry.name());
+            long number = otherWrites.add(entry.name(), nowNanos, outcome -> trimming.remove(entry.name()));
+            decisions.add(new JobDecision.EndRun(number, entry, new JobEvents.End(smaller, Optional.empty()), 0));
+        }
+    }
+
+    private void decide(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, long nowNanos, Instant wall) {
+        if (!snapshot.complete()) {
+            job.localRun
+                    .filter(local -> local.hasBegun() && !local.hasEnded())
+                    .ifPresent(local -> keep(job, local, true, nowNanos));
+            return;
+        }
+        entry.run().ifPresent(run -> job.observed(run, wall));
+        if (!job.isAnnounced && job.isRegistered && snapshot.quorum() && entry.isReadable()) {
+            job.isAnnounced = true;
+            decisions.add(new JobDecision.Announce(
+                    job.name,
+                    job.definition.times().text(),
+                    next(job, entry, snapshot, wall).map(NextRun::at)));
+        }
+        job.localRun = job.localRun.or(() -> entry.run().flatMap(run -> findWon(job, run, entry.lease(), snapshot)));
+        if (job.localRun.isPresent()) {
+            follow(job, job.localRun.get(), entry, nowNanos);
+        } else if (!job.isRegistered) {
+            if (job.claim.isEmpty() || !isWriting(job, entry, nowNanos)) { // a claim that succeeds is handed on
+                jobs.remove(job.name);
+            }
+        } else if (entry.lease().isEmpty()
+                && entry.isReadable()
+                && !isWriting(job, entry, nowNanos)
+                && !awaitsRunWithoutLease(job, entry, snapshot, nowNanos)) {
+            next(job, entry, snapshot, wall).ifPresent(next -> claim(job, entry, next, snapshot, nowNanos, wall));
+        }
+    }
+
+    private Optional<LocalRun> findWon(
+            ScheduledJob job, ScheduledRun run, Optional<RunLease> lease, JobSnapshot snapshot) {
+        return lease.filter(
+                        each -> each.isOf(run) && run.state() == RunState.RUNNING && isClaimedOnly(job, run, snapshot))
+                .flatMap(each -> job.claim.map(
+                        claim -> new LocalRun(job, run, each.number(), claim.timing(), claim.sentNanos())));
+    }
+
+    /** Returns whether this process has recorded this run as its own and has not started it. Each attempt runs at most once. */
+    private boolean isClaimedOnly(ScheduledJob job, ScheduledRun run, JobSnapshot snapshot) {
+        return job.claim.isPresent()
+                && run.ended().isEmpty()
+                && run.isOf(snapshot.self(), incarnation)
+                && job.lastLocalRun.filter(run::isSameAs).isEmpty();
+    }
+
+    /**
+     * A run whose lease has expired counts as in progress until {@link AbandonedRuns} has recorded that; a run of an earlier version, until
+     * its node has been away for as long as a lease would last.
+     */
+    private boolean awaitsRunWithoutLease(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, long nowNanos) {
+        Optional<ScheduledRun> running = entry.run().filter(run -> run.state() == RunState.RUNNING);
+        running.ifPresent(run -> waitingForOthers.add(job.name));
+        if (running.isEmpty()
+                || running.get().isLeased()
+                || snapshot.isOnline(running.get().node())) {
+            job.absentSinceNanos = Optional.empty();
+            return running.isPresent();
+        }
+        long since = job.absentSinceNanos.orElse(nowNanos);
+        job.absentSinceNanos = Optional.of(since);
+        long until = since + timing(job, running.get().due()).timeToLive().toNanos();
+        if (nowNanos - until >= 0) {
+            return false;
+        }
+        agenda.addAt(job.name, until);
+        return true;
+    }
+
+    private RunTiming timing(ScheduledJob job, Instant due) {
+        return RunTiming.of(job.definition.options(), job.definition.times(), due, leadershipTiming.lease());
+    }
+
+    private void follow(ScheduledJob job, LocalRun local, JobEntry entry, long nowNanos) {
+        boolean hasLease =
+                entry.lease().filter(each -> each.number() == local.token).isPresent();
+        Optional<ScheduledRun> own = entry.run().filter(local.run()::isSameAs);
+        // An earlier version replaces the record of a run despite its lease.
+        if (!hasLease || (entry.run().isPresent() && own.isEmpty())) {
+            local.lose();
+        }
+        local.updateOutage(hasLease, nowNanos);
+        if (local.isInOutage() || (!local.hasEnded() && !local.isVoid())) {
+            keep(job, local, hasLease, nowNanos);
+        } else if (local.isVoid() || own.filter(run -> run.ended().isEmpty()).isEmpty()) {
+            job.localRun = Optional.empty();
+            if (hasLease) {
+                decisions.add(new JobDecision.ReleaseRun(0, local.token));
+            }
+            agenda.addAt(job.name, nowNanos);
+        } else if (!isWriting(job, entry, nowNanos)) {
+            decisions.add(new JobDecision.EndRun(
+                    beginWrite(job, entry.runRevision(), nowNanos),
+                    entry,
+                    JobEvents.ofEnd(entry, local.run()).within(space),
+                    hasLease ? local.token : 0));
+        }
+    }
+
+    /** A lease that still exists is renewed after an interruption, too, so that other nodes wait for a task that is slow to stop. */
+    private void keep(ScheduledJob job, LocalRun local, boolean hasLease, long nowNanos) {
+        if (local.hasBegun() || !job.isRegistered || queue.mayBegin()) {
+            local.decide(nowNanos).ifPresent(decisions::add);
+        }
+        if (local.hasBegun()) {
+            job.claim = Optional.empty();
+            job.lastLocalRun = Optional.of(local.run());
+        }
+        if (!hasLease) {
+            return;
+        }
+        if (local.lease.isRenewalDue(nowNanos)) {
+            RenewedLease.Ticket ticket = local.lease.requestSent(nowNanos);
+            long number = writes.add(job.name, outcome -> local.lease.answered(ticket, outcome));
+            decisions.add(new JobDecision.RenewRun(number, local.token));
+        }
+        agenda.addAt(job.name, Math.min(local.lease.deadlineNanos(nowNanos), local.deadlineNanos()));
+    }
+
+    private boolean isClaiming(ScheduledJob job, JobEntry entry, long nowNanos) {
+        return job.claim
+                        .filter(claim -> claim.revision() == entry.runRevision())
+                        .isPresent()
+                && isWriting(job, entry, nowNanos);
+    }
+
+    /** Returns whether a write is pending, or was made so recently that its result may not be visible yet. */
+    private boolean isWriting(ScheduledJob job, JobEntry entry, long nowNanos) {
+        if (job.writtenOver.filter(over -> over == entry.runRevision()).isPresent()) {
+            return true;
+        }
+        job.notBeforeNanos = job.notBeforeNanos.filter(nanos -> nowNanos - nanos < 0);
+        job.notBeforeNanos.ifPresent(nanos -> agenda.addAt(job.name, nanos));
+        return job.notBeforeNanos.isPresent();
+    }
+
+    private Optional<NextRun> next(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, Instant wall) {
+        DueTimes times = job.definition.times();
+        boolean catchesUp = job.definition.stored().catchesUp() || queue.contains(job.name);
+        // A due time whose run lost its lease before it began is still due.
+        Instant done = entry.run()
+                .filter(run ->
+                        isClaimedOnly(job, run, snapshot) && run.attempt().number() == 1)
+                .map(run -> run.due().minusMillis(1))
+                .orElseGet(() -> entry.doneUntil(times, job.since()));
+        NextRun scheduled = NextRun.scheduled(times, catchesUp, snapshot.withSkipped(times, done), wall);
+        return entry.next(Optional.of(scheduled), snapshot.skippedUntil(), wall);
+    }
+
+    private void claim(
+            ScheduledJob job, JobEntry entry, NextRun next, JobSnapshot snapshot, long nowNanos, Instant wall) {
+        // The due time of a request can lie ahead of this clock, and then its start moves with the clock.
+        boolean hasTurn = !next.at().isAfter(wall) && !next.due().isAfter(wall);
+        job.simultaneous = hasTurn ? Math.max(job.simultaneous, simultaneous) : 0;
+        Instant turn = hasTurn
+                ? next.at().plus(ClaimOrder.delay(entry, job.definition.times(), next, snapshot, job.simultaneous))
+                : next.at();
+        if (wall.isBefore(turn)) {
+            agenda.addAt(job.name, turn);
+            if (hasTurn) {
+                waitingForOthers.add(job.name);
+            }
+        } else if (snapshot.quorum()
+                && queue.admits(job.name, next.at())
+                && runWrites.admits(job.name, turn.toEpochMilli())) {
+            RunHistory earlier = snapshot.observedRun(entry)
+                    .map(last -> last.history(job.name))
+                    .orElse(RunHistory.EMPTY);
+            var run = new ScheduledRun(
+                    job.definition.times().text(),
+                    next.due(),
+                    snapshot.self(),
+                    snapshot.name(),
+                    incarnation,
+                    RunState.RUNNING,
+                    wall,
+                    Optional.empty(),
+                    Optional.empty(),
+                    true,
+                    next.attempt().begun(job.definition.options(), wall),
+                    earlier.limitedTo(historySize(snapshot)),
+                    entry.run().flatMap(ScheduledRun::alerted));
+            RunTiming timing = timing(job, next.due());
+            job.claimed(entry.runRevision(), nowNanos, timing);
+            decisions.add(new JobDecision.ClaimRun(
+                    beginWrite(job, entry.runRevision(), nowNanos),
+                    entry,
+                    space.fit(run),
+                    exitProofDigest,
+                    timing.timeToLive()));
+        }
+    }
+
+    /** Many jobs have shorter histories, so that these do not displace other records. */
+    private static int historySize(JobSnapshot snapshot) {
+        return Math.min(
+                RunHistory.MAX_RUNS - 1,
+                MAX_EARLIER_RUNS / Math.max(1, snapshot.entries().size()));
+    }
+
+    /**
+     * Returns the jobs for which available nodes have different schedules, with a description. Each of these nodes runs the job at its own
+     * due times.
+     */
+    public Map<String, String> conflicts() {
+        return conflicts.byJob();
+    }
+
+    /** Returns the number of a new write that replaces this revision. */
+    private long beginWrite(ScheduledJob job, long revision, long nowNanos) {
+        job.writtenOver = Optional.of(revision);
+        job.notBeforeNanos = Optional.of(nowNanos + RETRY_DELAY.toNanos());
+        // Successful or unknown, the record decides.
+        return runWrites.add(job.name, nowNanos, outcome -> job.writtenOver = Optional.empty());
+    }
+}

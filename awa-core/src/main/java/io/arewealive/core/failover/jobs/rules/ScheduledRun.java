@@ -1,0 +1,152 @@
+package io.arewealive.core.failover.jobs.rules;
+
+import io.arewealive.failover.JobState;
+import io.arewealive.failover.RunStatus;
+import io.arewealive.failover.ScheduleStatus.RunState;
+import io.arewealive.internal.Attempt;
+import io.arewealive.internal.RunHistory;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The last run of a scheduled job, as stored in the cluster.
+ *
+ * @param schedule the schedule as text, for operators
+ * @param due when the run was due
+ * @param node the id of the node that ran it
+ * @param name the name of that node at that time
+ * @param start the incarnation of that node
+ * @param state whether the run is in progress, or its outcome
+ * @param began when the run started
+ * @param ended when the run ended
+ * @param message what went wrong
+ * @param isLeased whether the run began with a {@link RunLease}; those of earlier versions have none
+ * @param earlier the runs before this one
+ * @param alerted when the last run that raised an alert began, unless one has succeeded since
+ */
+public record ScheduledRun(
+        String schedule,
+        Instant due,
+        NodeId node,
+        String name,
+        long start,
+        RunState state,
+        Instant began,
+        Optional<Instant> ended,
+        Optional<String> message,
+        boolean isLeased,
+        Attempt attempt,
+        RunHistory earlier,
+        Optional<Instant> alerted) {
+
+    /** Returns whether both describe the same run, in whatever state. */
+    boolean isSameAs(ScheduledRun other) {
+        return isOf(other.node, other.start) && due.equals(other.due) && attempt.number() == other.attempt.number();
+    }
+
+    boolean isOf(NodeId other, long otherStart) {
+        return node.equals(other) && start == otherStart;
+    }
+
+    /** Returns a copy with an unknown outcome, for a process that ended before it reported one. */
+    ScheduledRun lost() {
+        return new ScheduledRun(
+                schedule,
+                due,
+                node,
+                name,
+                start,
+                RunState.UNKNOWN,
+                began,
+                ended,
+                message,
+                isLeased,
+                attempt,
+                earlier,
+                alerted);
+    }
+
+    ScheduledRun endedAs(Optional<String> failure, Attempt result, Instant when) {
+        RunState how = failure.isEmpty() ? RunState.DONE : RunState.FAILED;
+        return new ScheduledRun(
+                schedule,
+                due,
+                node,
+                name,
+                start,
+                how,
+                began,
+                Optional.of(when),
+                failure,
+                isLeased,
+                result,
+                earlier,
+                alerted);
+    }
+
+    ScheduledRun withAlert(Optional<Instant> time) {
+        return new ScheduledRun(
+                schedule, due, node, name, start, state, began, ended, message, isLeased, attempt, earlier, time);
+    }
+
+    ScheduledRun withoutHistory(Optional<String> text) {
+        return new ScheduledRun(
+                schedule,
+                due,
+                node,
+                name,
+                start,
+                state,
+                began,
+                ended,
+                text,
+                isLeased,
+                attempt,
+                earlier.limitedTo(0),
+                alerted);
+    }
+
+    /** Returns the beginning of a message. */
+    public static String shortened(String text, int length) {
+        return text.length() <= length
+                ? text
+                : text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length) + "…";
+    }
+
+    /** Returns the runs of the job up to this one. */
+    public RunHistory history(String job) {
+        OptionalLong millis = ended.stream()
+                .mapToLong(end -> Math.max(0, Duration.between(began, end).toMillis()))
+                .findAny();
+        return earlier.with(new RunStatus(job, due, attempt.number(), name, state, began, millis, message));
+    }
+
+    /** Returns what went wrong, for operators. */
+    Optional<String> problem() {
+        String repetition = attempt.repeatAt().isPresent() ? "; attempt " + (attempt.number() + 1) + " follows" : "";
+        return switch (state) {
+            case FAILED, UNKNOWN -> Optional.of(describeFailure(state, due, name, message) + repetition);
+            case RUNNING, DONE -> Optional.empty();
+        };
+    }
+
+    static String describeFailure(RunState outcome, Instant due, String node, Optional<String> message) {
+        return outcome == RunState.UNKNOWN
+                ? "the outcome of the run of " + due + " is unknown: " + node + " was lost before it reported one"
+                : "the run of " + due + " failed on " + node + ": " + message.orElse("no reason given");
+    }
+
+    /** Returns the state of the job, as far as this run determines it. */
+    JobState jobState() {
+        boolean isRepeated = attempt.repeatAt().isPresent();
+        return switch (state) {
+            case RUNNING -> JobState.RUNNING;
+            case DONE -> JobState.WAITING;
+            case FAILED -> isRepeated ? JobState.RETRYING : JobState.FAILED;
+            case UNKNOWN -> isRepeated ? JobState.RETRYING : JobState.LOST;
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** When and where scheduled jobs run, and what state they are in. Uses no I/O, clock or thread. */
+@NullMarked
+package io.arewealive.core.failover.jobs.rules;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,82 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Keeps the records of this node's candidacies up to date. */
+final class Candidacies {
+
+    private static final int MAX_PER_WRITE = 200;
+
+    private final LeadershipWrites writes;
+    private final Set<String> writing = new HashSet<>();
+    private final SortedMap<String, Candidate> entering = new TreeMap<>();
+    private final SortedMap<String, Candidate> withdrawing = new TreeMap<>();
+
+    Candidacies(LeadershipWrites writes) {
+        this.writes = writes;
+    }
+
+    /** Creates, updates or deletes a record. The write may wait for {@link #flush}. */
+    void update(LocalCandidate candidate, TaskFailures failures, ClusterSnapshot snapshot, long nowNanos) {
+        if (!snapshot.complete() || !snapshot.quorum() || writing.contains(candidate.name())) {
+            return;
+        }
+        Optional<Candidate> written = findRecord(candidate, snapshot);
+        var wanted = new Candidate(
+                snapshot.self(),
+                snapshot.name(),
+                candidate.priority(),
+                candidate.hasWork(),
+                candidate.group(),
+                failures.of(candidate),
+                failures.formerOf(candidate));
+        if (candidate.isEntered() && !written.equals(Optional.of(wanted))) {
+            writing.add(candidate.name());
+            entering.put(candidate.name(), wanted);
+        } else if (!candidate.isEntered() && written.isPresent()) {
+            writing.add(candidate.name());
+            withdrawing.put(candidate.name(), written.get());
+        }
+        if (entering.size() + withdrawing.size() == MAX_PER_WRITE) {
+            flush(nowNanos);
+        }
+    }
+
+    /** The write for these leaderships has an outcome. */
+    void written(Set<String> names) {
+        names.forEach(writing::remove);
+    }
+
+    void flush(long nowNanos) {
+        if (!entering.isEmpty()) {
+            writes.add(
+                    new Decision.Enter(writes.nextNumber(), LeadershipWrites.TIMEOUT, new TreeMap<>(entering)),
+                    nowNanos);
+            entering.clear();
+        }
+        if (!withdrawing.isEmpty()) {
+            writes.add(
+                    new Decision.Withdraw(writes.nextNumber(), LeadershipWrites.TIMEOUT, new TreeMap<>(withdrawing)),
+                    nowNanos);
+            withdrawing.clear();
+        }
+    }
+
+    /** Returns whether there is no record, and none is being written. */
+    boolean isWithdrawn(LocalCandidate candidate, ClusterSnapshot snapshot) {
+        return findRecord(candidate, snapshot).isEmpty() && !writing.contains(candidate.name());
+    }
+
+    private static Optional<Candidate> findRecord(LocalCandidate candidate, ClusterSnapshot snapshot) {
+        for (Candidate each : snapshot.leadershipState(candidate.name()).candidates()) {
+            if (each.node().equals(snapshot.self())) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
+    }
+}

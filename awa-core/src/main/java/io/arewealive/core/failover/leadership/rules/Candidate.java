@@ -1,0 +1,29 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import io.arewealive.node.NodeId;
+
+/**
+ * A node that competes for a leadership.
+ *
+ * @param node the id of the node
+ * @param name the name of the node when it became a candidate
+ * @param priority candidates with a higher priority are preferred
+ * @param hasWork whether a task or a driver on the node needs the leadership, as opposed to a program that only listens or polls. While
+ *     such a candidate is online, others are not elected
+ * @param group the balancing group that the node states for the leadership; empty for none
+ * @param failure how its task has recently failed on the node; empty if it has not
+ * @param formerFailure a failure that no longer affects elections, but is still shown; empty if there is none
+ */
+public record Candidate(
+        NodeId node, String name, int priority, boolean hasWork, String group, String failure, String formerFailure) {
+
+    /** Returns whether its task has recently failed on the node. */
+    public boolean hasFailed() {
+        return !failure.isEmpty();
+    }
+
+    /** Returns the failure that the status shows; empty if there is none. */
+    public String shownFailure() {
+        return hasFailed() ? failure : formerFailure;
+    }
+}

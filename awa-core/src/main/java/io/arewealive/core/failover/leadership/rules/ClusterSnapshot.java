@@ -1,0 +1,121 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import io.arewealive.node.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The input of the rules: the replicated records and the nodes at one moment. The maps must not be modified afterwards.
+ *
+ * @param self the id of this node
+ * @param name the name of this node
+ * @param complete whether all records have been read
+ * @param leadershipStates all leaderships, by name
+ * @param nodes the nodes of the node table, including this one
+ * @param quorum whether this node has joined and there is a quorum, so that records can be written
+ */
+public record ClusterSnapshot(
+        NodeId self,
+        String name,
+        boolean complete,
+        SortedMap<String, LeadershipState> leadershipStates,
+
+        Map<NodeId, ObservedNode> nodes,
+        boolean quorum) {
+
+    /**
+     * The state of a leadership.
+     *
+     * @param held the current holder
+     * @param candidates the nodes that compete for it
+     * @param before the previous holder, if this node observed the change
+     * @param problem why the holder is unknown, if its record cannot be read
+     */
+    public record LeadershipState(
+            Optional<HeldLease> held,
+            List<Candidate> candidates,
+            Optional<FormerHolder> before,
+            Optional<String> problem) {
+        /** A leadership without any record. */
+        public static final LeadershipState UNKNOWN =
+                new LeadershipState(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
+
+        /** Copies the list. */
+        public LeadershipState {
+            candidates = List.copyOf(candidates);
+        }
+
+        /** Returns the balancing group; that of the first candidate that states one. */
+        Optional<String> group() {
+            for (Candidate each : candidates) {
+                if (!each.group().isEmpty()) {
+                    return Optional.of(each.group());
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** The holder of a leadership, its lease, and the revision of its record. */
+    public record HeldLease(LeaderRecord holder, long lease, long revision) {
+
+        HeldLease withStopOverdue() {
+            return new HeldLease(holder.withStopOverdue(), lease, revision);
+        }
+
+        HeldLease ending(String reason) {
+            return new HeldLease(holder.ending(reason), lease, revision);
+        }
+    }
+
+    /**
+     * A previous holder.
+     *
+     * @param end how it lost the leadership
+     * @param reason the same for operators, in a few words
+     */
+    public record FormerHolder(NodeId node, String name, LeadershipEnd end, String reason) {
+        /** Describes a holder by the usual words for its end. */
+        public FormerHolder(LeaderRecord holder, LeadershipEnd end) {
+            this(holder.node(), holder.name(), end, end.text());
+        }
+
+        /** Returns the holder as a previous one whose process has ended. */
+        public static FormerHolder ended(HeldLease held) {
+            return new FormerHolder(held.holder(), LeadershipEnd.PROCESS_ENDED);
+        }
+    }
+
+    /**
+     * A node as observed by this one.
+     *
+     * @param online whether it is online, so that it can take over immediately
+     * @param isLogLeader whether it is the leader of the replicated log, so that its loss also costs an election there
+     * @param inMaintenance whether it is in maintenance mode
+     */
+    public record ObservedNode(String name, boolean online, boolean isLogLeader, boolean inMaintenance) {}
+
+    /** Returns a copy in which these leaderships are vacant because the processes of their holders have ended. */
+    ClusterSnapshot without(Set<String> vacant) {
+        if (vacant.isEmpty()) {
+            return this;
+        }
+        SortedMap<String, LeadershipState> free = new TreeMap<>(leadershipStates);
+        vacant.forEach(what -> free.computeIfPresent(
+                what,
+                (unused, former) -> new LeadershipState(
+                        Optional.empty(),
+                        former.candidates(),
+                        former.held().map(FormerHolder::ended),
+                        Optional.empty())));
+        return new ClusterSnapshot(self, name, complete, free, nodes, quorum);
+    }
+
+    LeadershipState leadershipState(String what) {
+        return leadershipStates.getOrDefault(what, LeadershipState.UNKNOWN);
+    }
+}

@@ -1,0 +1,156 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import io.arewealive.core.consensus.liveness.RendezvousHash;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.FormerHolder;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The order in which candidates claim a vacant leadership. Every node computes it from the same records. Nodes with different views of the
+ * network may compute different orders; then several claim the leadership at once, and the store accepts one.
+ */
+final class LeaderPlacement {
+
+    private final String name;
+    private final ClusterSnapshot snapshot;
+    private final Optional<FormerHolder> before;
+    private final Map<NodeId, Long> ranks = new HashMap<>();
+    private final Optional<GroupPlan.Successor> planned;
+    private final List<Candidate> order;
+
+    LeaderPlacement(String name, ClusterSnapshot snapshot) {
+        this(name, snapshot, Optional.empty());
+    }
+
+    /** @param planned the node to which the {@link GroupPlan} assigns the leadership */
+    LeaderPlacement(String name, ClusterSnapshot snapshot, Optional<GroupPlan.Successor> planned) {
+        this.planned = planned;
+        this.name = name;
+        this.snapshot = snapshot;
+        LeadershipState state = snapshot.leadershipState(name);
+        this.before = state.before();
+        boolean someoneHasWork = someoneHasWork(name, snapshot);
+        this.order = state.candidates().stream()
+                .filter(each -> isOnline(each, snapshot) && (each.hasWork() || !someoneHasWork))
+                .sorted(Comparator.comparing((Candidate each) -> isInMaintenance(each))
+                        .thenComparing(this::heldItLast)
+                        .thenComparing(Candidate::hasFailed)
+                        .thenComparing(Comparator.comparing(Candidate::priority).reversed())
+                        .thenComparing(each -> !isPlanned(each))
+                        .thenComparing(this::leadsLog)
+                        .thenComparing(this::rank)
+                        .thenComparing(Candidate::node))
+                .toList();
+    }
+
+    /** Returns whether a task or a driver on an available node needs the leadership. Then only such nodes are elected. */
+    static boolean someoneHasWork(String name, ClusterSnapshot snapshot) {
+        return someoneHasWork(snapshot.leadershipState(name).candidates(), snapshot);
+    }
+
+    static boolean someoneHasWork(List<Candidate> candidates, ClusterSnapshot snapshot) {
+        for (Candidate each : candidates) {
+            if (each.hasWork() && isOnline(each, snapshot)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the candidate that claims the leadership first. */
+    Optional<Candidate> first() {
+        return order.stream().findFirst();
+    }
+
+    private boolean isPlanned(Candidate each) {
+        return planned.filter(successor -> successor.node().equals(each.node())).isPresent();
+    }
+
+    /** Returns how long a node waits before it claims the leadership. */
+    Duration claimDelay(NodeId node, LeaseTiming timing) {
+        int turn = turnOf(node);
+        boolean followsPlanned = turn > 0 && isPlanned(order.get(0));
+        return timing.claimDelay(turn)
+                .plus(followsPlanned ? timing.headStart(planned.orElseThrow().groupSize()) : Duration.ZERO);
+    }
+
+    /** Returns the number of candidates before this node. A node that is not in the order comes last. */
+    int turnOf(NodeId node) {
+        for (int i = 0; i < order.size(); i++) {
+            if (order.get(i).node().equals(node)) {
+                return i;
+            }
+        }
+        return order.size();
+    }
+
+    /** Returns an available candidate to which a holder with this priority should hand over. */
+    Optional<Candidate> findBetter(int priority) {
+        return order.stream()
+                .filter(each -> each.priority() > priority && !isInMaintenance(each) && !each.hasFailed())
+                .findFirst();
+    }
+
+    /** Returns the reasons for electing this node, for operators. */
+    List<String> why(NodeId node) {
+        List<String> why = new ArrayList<>();
+        before.ifPresent(former -> why.add(former.name() + " held it: " + former.reason()));
+        for (Candidate each : order) {
+            if (each.node().equals(node)) {
+                why.add("priority " + each.priority() + ", " + order.size()
+                        + (order.size() == 1 ? " candidate is online" : " candidates are online"));
+                if (isPlanned(each)) {
+                    why.add(each.name() + " had less than its share of the group " + each.group());
+                }
+            } else if (isInMaintenance(each)) {
+                why.add(each.name() + " is in maintenance");
+            } else if (each.hasFailed()) {
+                why.add("the task has failed on " + each.name());
+            } else if (heldItLast(each)) {
+                why.add(each.name() + " held it last");
+            } else {
+                why.add(each.name() + " has priority " + each.priority()
+                        + (leadsLog(each) ? " and is the leader of the log" : ""));
+            }
+        }
+        snapshot.leadershipState(name).candidates().stream()
+                .filter(each -> !order.contains(each))
+                .forEach(each ->
+                        why.add(each.name() + (isOnline(each, snapshot) ? " has no task for it" : " is not online")));
+        return why;
+    }
+
+    static boolean isOnline(Candidate each, ClusterSnapshot snapshot) {
+        ObservedNode node = snapshot.nodes().get(each.node());
+        return node != null && node.online();
+    }
+
+    private Optional<ObservedNode> neighbour(NodeId node) {
+        return Optional.ofNullable(snapshot.nodes().get(node));
+    }
+
+    private boolean isInMaintenance(Candidate each) {
+        return neighbour(each.node()).filter(ObservedNode::inMaintenance).isPresent();
+    }
+
+    private boolean heldItLast(Candidate each) {
+        return before.filter(former -> former.node().equals(each.node())).isPresent();
+    }
+
+    private boolean leadsLog(Candidate each) {
+        return neighbour(each.node()).filter(ObservedNode::isLogLeader).isPresent();
+    }
+
+    /** Spreads leaderships over the nodes. */
+    private long rank(Candidate each) {
+        return ranks.computeIfAbsent(each.node(), node -> RendezvousHash.of(name, node));
+    }
+}

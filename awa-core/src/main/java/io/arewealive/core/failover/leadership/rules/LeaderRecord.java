@@ -1,0 +1,56 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import io.arewealive.node.NodeId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The holder of a leadership, as stored in the cluster. The record is bound to a lease whose number is the fencing token.
+ *
+ * @param node the id of the holder
+ * @param name the name of the holder when it became the leader
+ * @param start the incarnation of the holder. A later start of the same node recognizes by it that this process has ended
+ * @param exitProofDigest the digest of the secret that proves the end of the process; empty if no guard watches it
+ * @param since when it became the leader, by its own clock
+ * @param before the name of the previous leader, if known
+ * @param why the reasons for electing this node rather than others
+ * @param end why it releases the leadership; empty until then
+ * @param isStopOverdue whether a handover has waited for the work of the holder for longer than usual
+ */
+public record LeaderRecord(
+        NodeId node,
+        String name,
+        long start,
+        String exitProofDigest,
+        Instant since,
+        Optional<String> before,
+        List<String> why,
+        Optional<String> end,
+        boolean isStopOverdue) {
+    /** Copies the list. */
+    public LeaderRecord {
+        why = List.copyOf(why);
+    }
+
+    /** Creates the record of a holder for which no handover waits. */
+    public LeaderRecord(
+            NodeId node,
+            String name,
+            long start,
+            String exitProofDigest,
+            Instant since,
+            Optional<String> before,
+            List<String> why,
+            Optional<String> end) {
+        this(node, name, start, exitProofDigest, since, before, why, end, false);
+    }
+
+    LeaderRecord withStopOverdue() {
+        return new LeaderRecord(node, name, start, exitProofDigest, since, before, why, end, true);
+    }
+
+    LeaderRecord ending(String reason) {
+        return new LeaderRecord(node, name, start, exitProofDigest, since, before, why, Optional.of(reason));
+    }
+}

@@ -1,0 +1,24 @@
+package io.arewealive.core.failover.leadership.rules;
+
+/** How a holder lost its leadership. */
+public enum LeadershipEnd {
+    /** The lease expired, so the holder may still be running. */
+    LEASE_EXPIRED("it did not renew its lease"),
+    /** The process has provably ended. */
+    PROCESS_ENDED("its process ended"),
+    /** The holder released the lease after its work had stopped. */
+    RELEASED("it resigned"),
+    /** An operator or a program revoked the lease. */
+    REVOKED("revoked");
+
+    private final String text;
+
+    LeadershipEnd(String text) {
+        this.text = text;
+    }
+
+    /** Returns the words in the record of the next holder. Earlier versions compare them, so they never change. */
+    public String text() {
+        return text;
+    }
+}

@@ -1,0 +1,575 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.leadership.rules.HeldLeadership.Resignation;
+import io.arewealive.core.failover.leadership.rules.HeldLeadership.Stage;
+import io.arewealive.core.failover.leadership.rules.OrphanedLeases.OrphanedLease;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Elects leaders: decides which leaderships this node claims, renews and releases. A leadership never has two leaders at once, whatever
+ * happens to processes, clocks and networks:
+ *
+ * <ol>
+ *   <li>The holder is recorded in a key that is bound to a lease. One write grants the lease and creates the key, if there is none.
+ *   <li>The store counts the lease from when it was written. The holder counts it from when it sent the request, and only nine tenths of
+ *       it.
+ *   <li>When the time of the holder has expired, everything on this node is notified of the loss before the store lets other nodes take
+ *       over.
+ *   <li>If the outcome of a write is unknown, the record is read back. This node does not lead until then.
+ *   <li>A lease is released only after everything on this node has been notified and has stopped, or if the process of the holder has
+ *       provably ended. In that case one write revokes the old lease and grants the new one.
+ * </ol>
+ *
+ * <p>Does no I/O: events and the time are the input, decisions the output. Not thread-safe.
+ */
+public final class LeadershipRules {
+
+    /** How long a node with a higher priority, or with less than its share of a group, must be available before this node hands over to it. */
+    static final Duration PREEMPTION_DELAY = Duration.ofSeconds(10);
+
+    /** Limit for the leases that one log entry renews. */
+    private static final int MAX_LEASES_PER_RENEWAL = 500;
+
+    /** With more leaderships than this, their renewals and candidacies share writes. */
+    private static final int FEW = 4;
+
+    private static final int MAX_GIVEN_UP = 10_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private static final String RESIGNED = LeadershipEnd.RELEASED.text();
+
+    private final long incarnation;
+    private final String exitProofDigest;
+    private final Map<String, HeldLeadership> leaderships = new TreeMap<>();
+    private final List<Decision> decisions = new ArrayList<>();
+    private final LeadershipWrites writes = new LeadershipWrites(decisions::add);
+    private final Candidacies candidacies = new Candidacies(writes);
+    private final OrphanedLeases orphanedLeases = new OrphanedLeases();
+    private final TaskFailures failures = new TaskFailures();
+
+    /** The leases that this process has stopped using. Their records may become visible only afterwards. */
+    private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
+
+    private Optional<GroupPlan> plan = Optional.empty();
+    private LeaseTiming timing;
+    private long nowNanos;
+    private long deadline = NEVER;
+    private boolean quorum;
+    private LongPredicate isLeaseLost = requestedNanos -> false;
+
+    /**
+     * Creates the rules for one start of a node.
+     *
+     * @param start the incarnation of this node
+     * @param seal the digest of the secret that proves the end of this process; empty if no guard watches it
+     */
+    public LeadershipRules(long start, String seal, LeaseTiming timing) {
+        this.incarnation = start;
+        this.exitProofDigest = seal;
+        this.timing = timing;
+    }
+
+    /** Changes the duration of leases. Those that this node holds follow without a handover. */
+    public void setTiming(LeaseTiming now) {
+        timing = now;
+    }
+
+    /** Makes this node a candidate, or changes its options. */
+    public void enter(String name, int priority, boolean preempt) {
+        HeldLeadership leadership = leaderships.computeIfAbsent(name, unused -> new HeldLeadership(name, timing));
+        if (!leadership.candidate.isEntered() && leadership.stage() == Stage.HOLDING) {
+            leadership.resign(Resignation.REQUESTED); // the former listeners are notified of the loss first
+        }
+        leadership.candidate.enter(priority, preempt);
+    }
+
+    /** Sets the balancing group of a leadership; empty for none. */
+    public void setGroup(String name, String group) {
+        findCandidate(name).ifPresent(candidate -> candidate.setGroup(group));
+    }
+
+    /** Sets whether a task or a driver on this node needs this leadership. While such a node is online, others are not elected. */
+    public void hasWork(String name, boolean now) {
+        findCandidate(name).ifPresent(candidate -> candidate.setWork(now));
+    }
+
+    /** Sets for how long the lease is renewed while tasks stop after a resignation or withdrawal. */
+    public void setStopTimeout(String name, Duration time) {
+        findCandidate(name).ifPresent(candidate -> candidate.setStopTimeout(time));
+    }
+
+    /** Extends the time that hooks and packages on this node may take to stop then. The lease is renewed for that long. */
+    public void extendHandover(String name, Duration handover) {
+        findCandidate(name).ifPresent(candidate -> candidate.extendHandover(handover));
+    }
+
+    /**
+     * Declares that another process stops the work for this leadership when this process ends or stops responding.
+     *
+     * @param proof the digest of the secret that the other process sends once the work is stopped
+     * @param stop how long stopping may take. The lease in the store is longer by that time; a lease that was granted for a shorter time is
+     *     given up first
+     */
+    public void setExternalStop(String name, Supplier<String> proof, Duration stop) {
+        findCandidate(name).ifPresent(candidate -> candidate.setExternalStop(proof, stop));
+    }
+
+    /**
+     * Sets whether the holder keeps the leadership without a quorum, without any time limit. Then only the holder releases it, or a node
+     * with proof that the holder has ended.
+     */
+    public void freeze(String name, boolean frozen) {
+        findCandidate(name).ifPresent(candidate -> candidate.setFreezing(frozen));
+    }
+
+    /** Withdraws the candidacy of this node. */
+    public void withdraw(String name) {
+        findCandidate(name).ifPresent(candidate -> candidate.withdraw());
+    }
+
+    /** Hands the leadership over, if this node holds it. This node does not claim it again before the pause is over. */
+    public void resign(String name, Duration pause, long nanos) {
+        find(name, leadership -> leadership.stage() == Stage.HOLDING).ifPresent(leadership -> {
+            leadership.resign(Resignation.REQUESTED);
+            leadership.pauseUntil(nanos + pause.toNanos());
+        });
+    }
+
+    /** Hands the leadership over like {@link #resign}, because its task has failed. */
+    public void taskFailed(String name, String failure, Duration pause, long nanos) {
+        resign(name, pause, nanos);
+        find(name, leadership -> leadership.stage() == Stage.HOLDING).ifPresent(leadership -> {
+            leadership.resign(Resignation.TASK_FAILED);
+            failures.add(leadership.candidate, failure, nanos);
+        });
+    }
+
+    /** Reports that everything on this node has been notified of the loss and has stopped. */
+    public void stopped(String name, long token, long nanos) {
+        find(name, leadership -> leadership.stage() == Stage.STOPPING && leadership.token() == token)
+                .ifPresent(leadership -> leadership.workStopped(nanos));
+    }
+
+    private Optional<LocalCandidate> findCandidate(String name) {
+        return find(name, unused -> true).map(leadership -> leadership.candidate);
+    }
+
+    private Optional<HeldLeadership> find(String name, Predicate<HeldLeadership> which) {
+        return Optional.ofNullable(leaderships.get(name)).filter(which);
+    }
+
+    /**
+     * Reports that the process with this exit proof has ended, so that its leases can be released. Leases of this process itself are not
+     * affected.
+     */
+    public void processEnded(String endedProofDigest) {
+        if (!endedProofDigest.isEmpty() && !endedProofDigest.equals(exitProofDigest)) {
+            orphanedLeases.ended(endedProofDigest);
+        }
+    }
+
+    /**
+     * Reports for which times the cluster may have forgotten the leases that were requested then. A recovery may also apply a claim that had
+     * failed.
+     */
+    public void leasesLost(LongPredicate requestedNanos) {
+        isLeaseLost = requestedNanos;
+    }
+
+    /** Reports the outcome of a write. */
+    public void written(long number, Outcome outcome, long nanos) {
+        nowNanos = nanos;
+        writes.remove(number).ifPresent(done -> written(done, outcome));
+    }
+
+    private void written(LeadershipWrites.Pending done, Outcome outcome) {
+        if (done.write() instanceof Decision.Claim claim) {
+            find(claim.name(), unused -> true).ifPresent(leadership -> leadership.claimAnswered(claim, outcome));
+        } else if (done.write() instanceof Decision.Renew renew) {
+            renewed(renew, new RenewedLease.Ticket(done.nanos()), outcome);
+        } else if (done.write() instanceof Decision.ChangeLease change && outcome.isDone()) {
+            find(change.name(), unused -> true)
+                    .ifPresent(leadership -> leadership.granted.changeConfirmed(change.number(), change.timing()));
+        } else if (done.write() instanceof Decision.Enter enter) {
+            candidacies.written(enter.candidacies().keySet());
+        } else if (done.write() instanceof Decision.Withdraw withdraw) {
+            candidacies.written(withdraw.candidacies().keySet());
+        }
+    }
+
+    /** A refusal of several renewals does not say which lease has ended, so each is renewed separately. */
+    private void renewed(Decision.Renew renew, RenewedLease.Ticket ticket, Outcome outcome) {
+        Set<Long> leases = new HashSet<>(renew.leases());
+        boolean isAmbiguous = leases.size() > 1 && outcome instanceof Outcome.Refused;
+        for (HeldLeadership leadership : leaderships.values()) {
+            if (leadership.isKept(nowNanos) && leases.contains(leadership.token())) {
+                if (isAmbiguous) {
+                    renew(List.of(leadership));
+                } else {
+                    leadership.lease().answered(ticket, outcome);
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns what to do now.
+     *
+     * @param wall the wall-clock time, which is only recorded for operators
+     */
+    public List<Decision> decide(ClusterSnapshot snapshot, long nanos, Instant wall) {
+        nowNanos = nanos;
+        deadline = failures.forgetDue(nanos);
+        quorum = snapshot.quorum();
+        for (long number : writes.lost(nanos)) {
+            written(number, new Outcome.Unknown(CommandId.madeAt(0), "no outcome was reported"), nanos);
+        }
+        SortedMap<String, OrphanedLease> left = orphanedLeases.findReleasable(snapshot, nowNanos);
+        ClusterSnapshot free = snapshot.without(left.keySet());
+        left.forEach((name, each) -> releaseOrphaned(name, each, free));
+        updatePlan(free);
+        List<HeldLeadership> due = new ArrayList<>();
+        for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
+            candidacies.update(leadership.candidate, failures, snapshot, nowNanos);
+            if (leaderships.size() <= FEW) {
+                candidacies.flush(nowNanos);
+            }
+            switch (leadership.stage()) {
+                case WAITING ->
+                    claimIfVacant(
+                            leadership,
+                            free,
+                            Optional.ofNullable(left.get(leadership.name)).map(OrphanedLease::held),
+                            wall);
+                case CLAIMING -> {}
+                case STOPPING -> keep(leadership, snapshot, due);
+                case HOLDING -> hold(leadership, snapshot, due);
+                case RELEASING -> release(leadership, snapshot);
+            }
+        }
+        if (!due.isEmpty()) {
+            renew(withSoonDue(due));
+        }
+        candidacies.flush(nowNanos);
+        leaderships.values().forEach(leadership -> wakeAt(leadership.deadlineNanos(nowNanos)));
+        List<Decision> now = List.copyOf(decisions);
+        decisions.clear();
+        return now;
+    }
+
+    private void updatePlan(ClusterSnapshot snapshot) {
+        boolean hasGroup = false;
+        Map<String, Boolean> own = new HashMap<>();
+        for (HeldLeadership leadership : leaderships.values()) {
+            hasGroup |= !leadership.candidate.group().isEmpty();
+            if (!leadership.candidate.group().isEmpty() && leadership.stage() != Stage.WAITING) {
+                own.put(leadership.name, leadership.isTaken());
+            }
+        }
+        plan = hasGroup && snapshot.complete()
+                ? plan.filter(last -> last.isFor(snapshot, own)).or(() -> Optional.of(new GroupPlan(snapshot, own)))
+                : Optional.empty();
+    }
+
+    /** Returns when {@link #decide} must be called again, even if nothing changes. */
+    public long deadlineNanos() {
+        return deadline;
+    }
+
+    private void wakeAt(long nanos) {
+        deadline = Math.min(deadline, nanos);
+    }
+
+    /**
+     * Releases the lease of an ended process. Only for leaderships that this node does not claim itself; nodes that come first in the order
+     * get the chance to do it before.
+     */
+    private void releaseOrphaned(String name, OrphanedLease left, ClusterSnapshot free) {
+        if (find(name, leadership -> leadership.candidate.isEntered() && leadership.stage() == Stage.WAITING)
+                .isPresent()) {
+            return;
+        }
+        HeldLease held = left.held();
+        int turns = held.holder().node().equals(free.self()) ? 0 : new LeaderPlacement(name, free).turnOf(free.self());
+        long turn = left.firstSeenNanos() + timing.claimDelay(turns).toNanos();
+        if (nowNanos - turn < 0) {
+            wakeAt(turn);
+        } else {
+            orphanedLeases.handled(held, nowNanos);
+            write(new Decision.Release(
+                    writes.nextNumber(), LeadershipWrites.TIMEOUT, name, held.lease(), Optional.empty()));
+        }
+    }
+
+    private void claimIfVacant(
+            HeldLeadership leadership, ClusterSnapshot snapshot, Optional<HeldLease> left, Instant wall) {
+        Optional<HeldLease> held = snapshot.leadershipState(leadership.name).held();
+        if (!snapshot.complete()
+                || snapshot.leadershipState(leadership.name).problem().isPresent()) {
+            return;
+        }
+        boolean isOwn = held.filter(each -> isOwn(each.holder(), snapshot)).isPresent();
+        if (!leadership.candidate.isEntered() && !isOwn) {
+            forget(leadership, snapshot);
+        } else if (held.isPresent()) {
+            leadership.seenHeld();
+            handleHolder(leadership, held.get(), snapshot);
+        } else if (nowNanos - leadership.claimableNanos(nowNanos) < 0) {
+            wakeAt(leadership.claimableNanos(nowNanos));
+        } else if (snapshot.quorum()) {
+            long since = leadership.seenVacant(nowNanos);
+            if (writes.areMany()
+                    || (!leadership.candidate.hasWork() && LeaderPlacement.someoneHasWork(leadership.name, snapshot))) {
+                return;
+            }
+            var placement = new LeaderPlacement(
+                    leadership.name, snapshot, plan.flatMap(each -> each.successorOf(leadership.name)));
+            long turn = since + placement.claimDelay(snapshot.self(), timing).toNanos();
+            if (nowNanos - turn < 0) {
+                wakeAt(turn);
+            } else {
+                claim(leadership, snapshot, left, placement, wall);
+            }
+        }
+    }
+
+    /** Returns whether the holder is this process or an earlier one of this node. */
+    private boolean isOwn(LeaderRecord holder, ClusterSnapshot snapshot) {
+        return holder.node().equals(snapshot.self()) && holder.start() <= incarnation;
+    }
+
+    private void forget(HeldLeadership leadership, ClusterSnapshot snapshot) {
+        if (candidacies.isWithdrawn(leadership.candidate, snapshot)) {
+            leaderships.remove(leadership.name);
+        }
+    }
+
+    /**
+     * Handles the holder found while waiting. The lease may belong to this node, after a claim with an unknown outcome or from an earlier
+     * start; that of another node is renewed if the leadership is frozen.
+     */
+    private void handleHolder(HeldLeadership leadership, HeldLease held, ClusterSnapshot snapshot) {
+        LeaderRecord holder = held.holder();
+        if (!isOwn(holder, snapshot)) {
+            if (snapshot.quorum() && leadership.takeForeignRenewal(nowNanos)) {
+                write(new Decision.Renew(writes.nextNumber(), LeadershipWrites.TIMEOUT, List.of(held.lease())));
+            }
+            return;
+        }
+        leadership.found(held, nowNanos);
+        if (holder.start() < incarnation
+                || !leadership.candidate.isEntered()
+                || givenUp.contains(held.lease())
+                || isLeaseLost.test(leadership.claimedNanos())) {
+            leadership.end(holder.start() < incarnation ? "its process has ended" : RESIGNED, 0, nowNanos);
+        }
+    }
+
+    private void claim(
+            HeldLeadership leadership,
+            ClusterSnapshot snapshot,
+            Optional<HeldLease> left,
+            LeaderPlacement placement,
+            Instant wall) {
+        left.ifPresent(held -> orphanedLeases.handled(held, nowNanos));
+        var holder = new LeaderRecord(
+                snapshot.self(),
+                snapshot.name(),
+                incarnation,
+                leadership.candidate.exitProofDigest(exitProofDigest),
+                wall,
+                snapshot.leadershipState(leadership.name).before().map(ClusterSnapshot.FormerHolder::name),
+                placement.why(snapshot.self()),
+                Optional.empty());
+        long number = writes.nextNumber();
+        leadership.claimSent(number, timing, nowNanos);
+        write(new Decision.Claim(number, timing.tenure(), leadership.name, holder, leadership.duration(timing), left));
+    }
+
+    private void hold(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
+        boolean isDeleted = snapshot.complete()
+                && leadership.observeLoss(
+                        snapshot.leadershipState(leadership.name).held());
+        if (isDeleted || leadership.lease().isGone()) {
+            stop(leadership, Optional.of("its lease has ended"), 0);
+        } else if (leadership.lease().isOver(nowNanos)) {
+            stop(leadership, Optional.of("its lease was not renewed in time"), 0);
+        } else if (leadership.resignation() == Resignation.TASK_FAILED) {
+            stop(leadership, Optional.empty(), HeldLeadership.UNLIMITED.toNanos());
+        } else if (!leadership.candidate.isEntered() || leadership.resignation() == Resignation.REQUESTED) {
+            stop(leadership, Optional.empty(), leadership.candidate.resignationNanos());
+        } else if (leadership.isOutgrown()) {
+            handOver(leadership, "its stop timeout or its behaviour without a quorum has changed");
+        } else if (!leadership.candidate.hasWork()
+                && snapshot.complete()
+                && LeaderPlacement.someoneHasWork(leadership.name, snapshot)) {
+            handOver(leadership, "another node has a task for it, and this one has none");
+        } else if (isPreempted(leadership, snapshot)) {
+            handOver(
+                    leadership,
+                    isExcess(leadership)
+                            ? "it had more than its share of the group " + leadership.candidate.group()
+                            : "a node with a higher priority is available");
+        } else {
+            leadership.takePermission(nowNanos).ifPresent(decisions::add);
+            followTiming(leadership, snapshot);
+            if (leadership.lease().isRenewalDue(nowNanos)) {
+                due.add(leadership);
+            }
+        }
+    }
+
+    private void followTiming(HeldLeadership leadership, ClusterSnapshot snapshot) {
+        if (leadership.isFrozen()) {
+            return;
+        }
+        leadership.follow(timing);
+        if (!leadership.granted.isChangeDue(timing, nowNanos) || !snapshot.quorum() || writes.areMany()) {
+            return;
+        }
+        Optional<HeldLease> held = snapshot.leadershipState(leadership.name).held();
+        if (leadership.isHeldBy(held)) {
+            long number = writes.nextNumber();
+            leadership.granted.changeSent(number, nowNanos);
+            write(new Decision.ChangeLease(
+                    number,
+                    LeadershipWrites.TIMEOUT,
+                    leadership.name,
+                    held.orElseThrow().revision(),
+                    timing,
+                    leadership.duration(timing)));
+        }
+    }
+
+    private boolean isPreempted(HeldLeadership leadership, ClusterSnapshot snapshot) {
+        boolean isBetterAvailable = leadership.candidate.preempts()
+                && snapshot.complete()
+                && new LeaderPlacement(leadership.name, snapshot)
+                        .findBetter(leadership.candidate.priority())
+                        .isPresent();
+        OptionalLong since = leadership.seenRival(isBetterAvailable || isExcess(leadership), nowNanos);
+        since.ifPresent(nanos -> wakeAt(nanos + PREEMPTION_DELAY.toNanos()));
+        return nowNanos - since.orElse(nowNanos) >= PREEMPTION_DELAY.toNanos();
+    }
+
+    private boolean isExcess(HeldLeadership leadership) {
+        return !leadership.candidate.group().isEmpty()
+                && plan.filter(each -> each.isExcess(leadership.name)).isPresent();
+    }
+
+    /** A move that these rules choose is never urgent enough to let work run twice, so the lease is kept until the work has stopped. */
+    private void handOver(HeldLeadership leadership, String why) {
+        stop(leadership, Optional.of(why), HeldLeadership.UNLIMITED.toNanos());
+    }
+
+    private void keep(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
+        if (!leadership.isKept(nowNanos) || !leadership.lease().isRenewalDue(nowNanos)) {
+            return;
+        }
+        due.add(leadership);
+        Optional<HeldLease> held = snapshot.leadershipState(leadership.name).held();
+        if (snapshot.quorum()
+                && leadership.isStopOverdue(nowNanos)
+                && leadership.isHeldBy(held)
+                && !held.orElseThrow().holder().isStopOverdue()) {
+            write(new Decision.Update(
+                    writes.nextNumber(),
+                    LeadershipWrites.TIMEOUT,
+                    leadership.name,
+                    held.orElseThrow().withStopOverdue()));
+        }
+    }
+
+    /** @param cause empty if the application has resigned */
+    private void stop(HeldLeadership leadership, Optional<String> cause, long keptNanos) {
+        String why = cause.orElse(RESIGNED);
+        givenUp.add(leadership.token());
+        leadership.end(why, keptNanos, nowNanos);
+        if (leadership.stage() == Stage.STOPPING) {
+            decisions.add(new Decision.Stop(leadership.name, leadership.token(), why, cause.isEmpty()));
+        }
+    }
+
+    private void release(HeldLeadership leadership, ClusterSnapshot snapshot) {
+        Optional<HeldLease> held = snapshot.leadershipState(leadership.name).held();
+        if (snapshot.complete() && !leadership.isHeldBy(held)) {
+            leadership.reset();
+
+            wakeAt(nowNanos);
+        } else if (leadership.takeRelease(nowNanos)) {
+            Optional<HeldLease> last = leadership
+                    .takeReason()
+                    .filter(any -> leadership.isHeldBy(held)
+                            && held.orElseThrow().holder().end().isEmpty())
+                    .map(why -> held.orElseThrow().ending(why));
+            write(new Decision.Release(
+                    writes.nextNumber(), LeadershipWrites.TIMEOUT, leadership.name, leadership.token(), last));
+        }
+    }
+
+    /** Many leases are renewed together, some of them early, because each renewal costs a write and an evaluation of all leaderships. */
+    private List<HeldLeadership> withSoonDue(List<HeldLeadership> due) {
+        if (leaderships.size() <= FEW) {
+            return due;
+        }
+        Set<HeldLeadership> all = new LinkedHashSet<>(due);
+
+        leaderships.values().stream()
+                .filter(each -> each.isKept(nowNanos) && each.lease().isRenewalDue(nowNanos + each.renewalNanos() / 2))
+                .forEach(all::add);
+        return List.copyOf(all);
+    }
+
+    private void renew(List<HeldLeadership> due) {
+        due.forEach(leadership -> leadership.lease().requestSent(nowNanos));
+        for (int from = 0; from < due.size(); from += MAX_LEASES_PER_RENEWAL) {
+            write(new Decision.Renew(
+                    writes.nextNumber(),
+                    timing.tenure(),
+                    due.subList(from, Math.min(due.size(), from + MAX_LEASES_PER_RENEWAL)).stream()
+                            .map(leadership -> leadership.token())
+                            .toList()));
+        }
+    }
+
+    private void write(Decision.Write write) {
+        writes.add(write, nowNanos);
+    }
+
+    /** Returns when a leadership that is being stopped was last renewed, if its lease has expired. */
+    public OptionalLong expiredSince(String name) {
+        return Objects.requireNonNull(leaderships.get(name)).lease().expiredSince(nowNanos);
+    }
+
+    /** Returns whether this node neither holds nor competes for any leadership. */
+    public boolean isDone() {
+        return leaderships.isEmpty();
+    }
+
+    /** Returns whether this node waits for a vacant leadership, or for a quorum. Then every change of the available nodes matters. */
+    public boolean isWaitingForTurn() {
+        return (!quorum && !leaderships.isEmpty())
+                || leaderships.values().stream().anyMatch(HeldLeadership::awaitsTurn);
+    }
+}

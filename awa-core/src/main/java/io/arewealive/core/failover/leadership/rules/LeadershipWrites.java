@@ -1,0 +1,61 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The writes of the {@link LeadershipRules} whose outcomes are not known yet. */
+final class LeadershipWrites {
+
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** The store answers within the timeout of a write. So much later, the write or its outcome was lost, as for lack of memory. */
+    private static final Duration LOST_AFTER = Duration.ofSeconds(30);
+
+    private static final int MAX_PENDING = 32;
+
+    private final Map<Long, Pending> pending = new LinkedHashMap<>();
+    private final Consumer<Decision> decisions;
+    private long lastNumber;
+
+    /** A write, and when it was sent. */
+    record Pending(Decision.Write write, long nanos) {}
+
+    LeadershipWrites(Consumer<Decision> decisions) {
+        this.decisions = decisions;
+    }
+
+    long nextNumber() {
+        return ++lastNumber;
+    }
+
+    void add(Decision.Write write, long nowNanos) {
+        pending.put(write.number(), new Pending(write, nowNanos));
+        decisions.accept(write);
+    }
+
+    Optional<Pending> remove(long number) {
+        return Optional.ofNullable(pending.remove(number));
+    }
+
+    /** Returns whether claims should wait: one that is confirmed late is worthless. */
+    boolean areMany() {
+        return pending.size() >= MAX_PENDING;
+    }
+
+    /** Returns the numbers of the writes whose outcomes will never be reported. */
+    List<Long> lost(long nowNanos) {
+        List<Long> lost = new ArrayList<>();
+        for (Pending each : pending.values()) {
+            if (nowNanos - each.nanos()
+                    > each.write().timeout().plus(LOST_AFTER).toNanos()) {
+                lost.add(each.write().number());
+            }
+        }
+        return lost;
+    }
+}

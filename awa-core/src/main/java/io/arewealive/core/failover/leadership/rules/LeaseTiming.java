@@ -1,0 +1,57 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import java.time.Duration;
+
+/**
+ * The durations that follow from the configured lease.
+ *
+ * @param lease how long the store waits for a renewal before other nodes may take over
+ */
+public record LeaseTiming(Duration lease) {
+
+    private static final int CANDIDATE_DELAY_FRACTION = 10;
+    private static final int RENEWALS_PER_TENURE = 4;
+    private static final int PROMPT_CANDIDATES = 5;
+    private static final int LATE_TURNS = 5;
+    private static final int MIN_HEAD_START_TURNS = 4;
+    private static final int MAX_HEAD_START_TURNS = 25;
+    private static final int CLAIMS_PER_TURN = 50;
+
+    /**
+     * Returns for how long the holder relies on a lease, counted from when it sent the request. The rest of the lease is for stopping its
+     * work and for clock drift.
+     */
+    Duration tenure() {
+        return lease.minus(turn());
+    }
+
+    /** Returns the interval between renewals. */
+    Duration renewal() {
+        return Duration.ofNanos(tenure().toNanos() / RENEWALS_PER_TENURE);
+    }
+
+    /**
+     * Returns how long a candidate waits before it claims a vacant leadership. The steps are longer after the first few: if none of those has
+     * succeeded, the log is probably slow, and the claims of a hundred nodes would make it slower.
+     *
+     * @param position the number of candidates before it
+     */
+    Duration claimDelay(int position) {
+        long late = Math.max(0, position - PROMPT_CANDIDATES);
+        return Duration.ofNanos(turn().toNanos() * (position + late * (LATE_TURNS - 1)));
+    }
+
+    /**
+     * Returns how much longer the other candidates wait for the one that a balancing group needs. It has usually just started, and many
+     * leaderships to claim; each one that another node takes must move again.
+     */
+    Duration headStart(int groupSize) {
+        return Duration.ofNanos(
+                turn().toNanos() * Math.min(MAX_HEAD_START_TURNS, MIN_HEAD_START_TURNS + groupSize / CLAIMS_PER_TURN));
+    }
+
+    /** Returns the delay between the first consecutive candidates. */
+    Duration turn() {
+        return Duration.ofNanos(lease.toNanos() / CANDIDATE_DELAY_FRACTION); // dividedBy would use a BigDecimal
+    }
+}

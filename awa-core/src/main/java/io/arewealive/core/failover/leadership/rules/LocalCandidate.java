@@ -1,0 +1,105 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/** What the application on this node has requested for one leadership. */
+final class LocalCandidate {
+    private final String name;
+    private boolean isEntered;
+    private int priority;
+    private boolean preempts;
+    private String group = "";
+    private boolean hasWork;
+    private boolean freezes;
+    private Supplier<String> stopProofDigest = () -> "";
+    private long externalStopNanos;
+    private long handoverNanos;
+    private long stopTimeoutNanos;
+
+    LocalCandidate(String name) {
+        this.name = name;
+    }
+
+    void enter(int newPriority, boolean preempt) {
+        priority = newPriority;
+        preempts = preempt;
+        hasWork &= isEntered;
+        isEntered = true;
+    }
+
+    void withdraw() {
+        isEntered = false;
+    }
+
+    void setGroup(String next) {
+        group = next;
+    }
+
+    void setWork(boolean has) {
+        hasWork = has;
+    }
+
+    void setFreezing(boolean next) {
+        freezes = next;
+    }
+
+    void setStopTimeout(Duration time) {
+        stopTimeoutNanos = time.toNanos();
+    }
+
+    void extendHandover(Duration time) {
+        handoverNanos = Math.max(handoverNanos, time.toNanos());
+    }
+
+    void setExternalStop(Supplier<String> proofDigest, Duration stop) {
+        stopProofDigest = proofDigest;
+        externalStopNanos = stop.toNanos();
+    }
+
+    String name() {
+        return name;
+    }
+
+    boolean isEntered() {
+        return isEntered;
+    }
+
+    int priority() {
+        return priority;
+    }
+
+    boolean preempts() {
+        return preempts;
+    }
+
+    /** Returns the balancing group; empty for none. */
+    String group() {
+        return group;
+    }
+
+    /** Returns whether a task or a hook on this node needs the leadership. */
+    boolean hasWork() {
+        return hasWork;
+    }
+
+    /** Returns whether the holder keeps the leadership without a quorum, until it is released or revoked. */
+    boolean freezes() {
+        return freezes;
+    }
+
+    /** Returns the time that another process needs to stop the work here, and by which the lease is longer. */
+    long externalStopNanos() {
+        return externalStopNanos;
+    }
+
+    /** Returns the digest of the secret that proves that the work here is stopped. */
+    String exitProofDigest(String ofProcess) {
+        return externalStopNanos == 0 ? ofProcess : stopProofDigest.get();
+    }
+
+    /** Returns for how long the lease is renewed after a resignation, while tasks, hooks and packages stop. */
+    long resignationNanos() {
+        return Math.max(stopTimeoutNanos, handoverNanos);
+    }
+}

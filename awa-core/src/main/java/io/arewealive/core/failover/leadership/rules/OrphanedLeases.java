@@ -1,0 +1,68 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds leases that are still held by processes that have ended, so that they can be released before they expire.
+ *
+ * <p>A process counts as ended only if the secret behind the digest in its record is known. A closed or refused connection is not enough: a
+ * firewall causes the same while the process is running.
+ */
+final class OrphanedLeases {
+
+    private static final int MAX_ENDED_PROCESSES = 256;
+    /** Must exceed the duration of a write, or the same lease is released twice. */
+    private static final long RETRY_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final Set<String> ended = BoundedMap.set(MAX_ENDED_PROCESSES);
+    /** When this node first saw each lease as orphaned. */
+    private Map<Long, Long> firstSeenNanosByLease = Map.of();
+
+    /**
+     * When the release of each lease was last requested. It is requested again, because it may have failed and a frozen lease does not
+     * expire soon.
+     */
+    private final Map<Long, Long> handled = new HashMap<>();
+
+    /** A lease of an ended process, and when this node first saw it as such. */
+    record OrphanedLease(HeldLease held, long firstSeenNanos) {}
+
+    /** Records that a process has ended. A claim that it sent before may still succeed, so the digest is kept. */
+    void ended(String seal) {
+        ended.add(seal);
+    }
+
+    /** Returns the leases to release now, by the name of the leadership. */
+    SortedMap<String, OrphanedLease> findReleasable(ClusterSnapshot snapshot, long nowNanos) {
+        SortedMap<String, OrphanedLease> left = new TreeMap<>();
+        if (ended.isEmpty() || !snapshot.complete()) {
+            return left;
+        }
+        Map<Long, Long> found = new HashMap<>();
+        snapshot.leadershipStates()
+                .forEach((name, state) -> state.held()
+                        .filter(held -> ended.contains(held.holder().exitProofDigest()))
+                        .ifPresent(held -> {
+                            long since = firstSeenNanosByLease.getOrDefault(held.lease(), nowNanos);
+                            found.put(held.lease(), since);
+                            if (nowNanos - handled.getOrDefault(held.lease(), nowNanos - RETRY_NANOS) >= RETRY_NANOS) {
+                                left.put(name, new OrphanedLease(held, since));
+                            }
+                        }));
+        firstSeenNanosByLease = found;
+        handled.keySet().retainAll(found.keySet());
+        return left;
+    }
+
+    /** Records that the release of a lease was requested, so that it is not requested again for {@link #RETRY_NANOS}. */
+    void handled(HeldLease held, long nowNanos) {
+        handled.put(held.lease(), nowNanos);
+    }
+}

@@ -1,0 +1,98 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The tasks that have recently failed on this node. While a failure is remembered, no healthy task is stopped to hand that leadership to this node,
+ * and it counts towards this node's share of its group ({@link GroupPlan}).
+ *
+ * <p>After a pause, the failures of a group are forgotten gradually: one, a minute later two, then four. If a task fails again, that starts over after
+ * twice the pause. A broken node is thus tried with a few tasks, less and less often, and a repaired one soon has its share.
+ */
+final class TaskFailures {
+
+    private static final long STEP_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long SHOWN_NANOS = Duration.ofMinutes(10).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(32).toNanos();
+
+    /** By group; a leadership without one is a group of its own. */
+    private final Map<String, Group> groups = new HashMap<>();
+
+    /** The latest failure of each leadership, oldest first. It outlasts a short pause, because the next attempt may take minutes to fail. */
+    private final Map<String, Failure> shown = new LinkedHashMap<>();
+
+    private record Failure(String text, long nanos) {}
+
+    void add(LocalCandidate candidate, String text, long nowNanos) {
+        var failure = new Failure(text, nowNanos);
+        shown.remove(candidate.name());
+        shown.put(candidate.name(), failure);
+        groups.computeIfAbsent(groupOf(candidate), unused -> new Group()).add(candidate.name(), failure);
+    }
+
+    /** Returns how the task has failed; empty if no failure is remembered. */
+    String of(LocalCandidate candidate) {
+        Group group = groups.isEmpty() ? null : groups.get(groupOf(candidate));
+        Failure failure = group == null ? null : group.failures.get(candidate.name());
+        return failure == null ? "" : failure.text();
+    }
+
+    /** Returns a failure whose pause is over, but which the status still shows; empty if there is none. */
+    String formerOf(LocalCandidate candidate) {
+        Failure failure = shown.get(candidate.name());
+        return failure != null && of(candidate).isEmpty() ? failure.text() : "";
+    }
+
+    /** Forgets the failures whose time is over. Returns when to call this again. */
+    long forgetDue(long nowNanos) {
+        groups.values().removeIf(group -> group.failures.isEmpty() && nowNanos - group.nextNanos >= 0);
+        shown.values().removeIf(failure -> nowNanos - failure.nanos() >= SHOWN_NANOS);
+        long deadline = shown.isEmpty()
+                ? Long.MAX_VALUE
+                : shown.values().iterator().next().nanos() + SHOWN_NANOS;
+        for (Group group : groups.values()) {
+            if (nowNanos - group.nextNanos >= 0) {
+                group.forgetSome(nowNanos);
+            }
+            deadline = Math.min(deadline, group.nextNanos);
+        }
+        return deadline;
+    }
+
+    private static String groupOf(LocalCandidate candidate) {
+        return candidate.group().isEmpty() ? "/" + candidate.name() : candidate.group();
+    }
+
+    private static final class Group {
+        private final Map<String, Failure> failures = new LinkedHashMap<>();
+        private long pauseNanos = STEP_NANOS;
+        private long nextNanos;
+
+        /** How many failures were forgotten since the last new one. */
+        private int forgotten;
+
+        /** A task that fails everywhere returns again and again, and must not postpone the others. */
+        void add(String name, Failure failure) {
+            if (failures.put(name, failure) == null) {
+                pauseNanos = forgotten == 0 ? pauseNanos : Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos);
+                forgotten = 0;
+                nextNanos = failure.nanos() + pauseNanos;
+            }
+        }
+
+        void forgetSome(long nowNanos) {
+            List<String> old = failures.entrySet().stream()
+                    .filter(each -> nowNanos - each.getValue().nanos() >= pauseNanos)
+                    .limit(forgotten + 1L)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            old.forEach(failures::remove);
+            forgotten += old.size();
+            nextNanos = nowNanos + (failures.isEmpty() ? MAX_PAUSE_NANOS : STEP_NANOS);
+        }
+    }
+}

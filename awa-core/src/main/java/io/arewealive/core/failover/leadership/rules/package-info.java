@@ -1,0 +1,5 @@
+/** Who leads, and until when. The rules evaluate a snapshot of records and nodes, and return decisions. They use no I/O, clock or thread. */
+@NullMarked
+package io.arewealive.core.failover.leadership.rules;
+
+import org.jspecify.annotations.NullMarked;

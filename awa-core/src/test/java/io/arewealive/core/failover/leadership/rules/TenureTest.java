@@ -1,0 +1,368 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.keyvalue.KvState;
+import io.arewealive.core.consensus.keyvalue.WriteContext;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.leadership.LeadershipCommands;
+import io.arewealive.core.failover.leadership.LeadershipStates;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.simulation.StoreCommands;
+import io.arewealive.kv.KvWrite;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The decisions of node a with the real store, each with its second. The lease is 40 s, so the tenure is 36 s and renewals follow every 9 s. The
+ * rules are evaluated only after an event and at their deadline.
+ */
+@Tag("C2")
+@Tag("C8")
+class TenureTest {
+    private static final long SECOND = 1_000_000_000;
+    private static final long START = 100_000 * SECOND;
+    private static final Duration LEASE = Duration.ofSeconds(40);
+    private static final String TASK = "task";
+    private static final Outcome UNKNOWN = new Outcome.Unknown(CommandId.madeAt(0), "no answer");
+
+    private final KvState store = new KvState();
+    private final LeadershipRules rules = new LeadershipRules(2, "own proof", new LeaseTiming(LEASE));
+    private final List<Decision> decided = new ArrayList<>();
+    private final Set<Class<?>> lost = new HashSet<>();
+    private final Set<Class<?>> unanswered = new HashSet<>();
+    private boolean isComplete = true;
+    private boolean isAnswering = true;
+    private long nanos = START;
+
+    TenureTest() {
+        rules.enter(TASK, 0, true);
+        rules.hasWork(TASK, true);
+    }
+
+    @Test
+    void leadsFromEachConfirmedRequestAndStopsWithoutOne() {
+        assertEquals("4 Claim, 4 Lead until 40, 13 Renew, 13 Lead until 49", behindAnother(14));
+        assertEquals("own proof", first(Decision.Claim.class).holder().exitProofDigest());
+        assertFalse(rules.isWaitingForTurn() || rules.isDone());
+
+        unanswered.add(Decision.Renew.class);
+
+        assertEquals("22 Renew, 31 Renew, 40 Renew, 49 Stop", until(200));
+        assertEquals(
+                new Decision.Stop(TASK, 1, "its lease was not renewed in time", false), first(Decision.Stop.class));
+    }
+
+    @Test
+    void claimWithAnUnknownOutcomeNeedsARenewal() {
+        unanswered.addAll(List.of(Decision.Claim.class, Decision.Renew.class));
+        assertEquals("0 Claim, 0 Renew", until(1));
+
+        unanswered.clear();
+
+        assertEquals("9 Renew, 9 Lead until 45", until(10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1 Stop", "false, '9 Renew, 9 Stop'"})
+    void revocationStopsTheLeaderAsSoonAsItIsKnown(boolean seesRecords, String expected) {
+        until(1);
+        isComplete = seesRecords;
+
+        apply(new Command.Write(new KvWrite.Revoke(1)));
+
+        assertEquals(expected, until(30));
+        assertEquals("its lease has ended", first(Decision.Stop.class).why());
+    }
+
+    @Test
+    void resignationKeepsTheLeaseForTheStopTimeoutAndReleasesItOnlyAfterTheStop() {
+        rules.setStopTimeout(TASK, Duration.ofSeconds(26));
+        until(1);
+
+        rules.resign(TASK, Duration.ofSeconds(59), nanos);
+        rules.stopped(TASK, 1, nanos);
+        assertEquals("1 Stop, 9 Renew, 18 Renew", until(30));
+        assertTrue(first(Decision.Stop.class).isResignation());
+        rules.stopped(TASK, 7, nanos);
+        assertEquals("", until(40));
+
+        rules.stopped(TASK, 1, nanos);
+        lost.add(Decision.Release.class);
+        assertEquals("40 Release", until(41));
+        assertEquals(
+                Optional.of("it resigned"),
+                first(Decision.Release.class).last().orElseThrow().holder().end());
+        lost.clear();
+        rules.taskFailed(TASK, "too late", Duration.ofHours(1), nanos);
+        assertEquals("49 Release, 60 Claim, 60 Lead until 96", until(61));
+        assertEquals(Optional.empty(), first(Decision.Release.class).last());
+        assertFalse(state().candidates().get(0).hasFailed());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "failure, it resigned",
+        "stop, its stop timeout",
+        "freeze, its stop timeout",
+        "task, another node has a task",
+        "priority, a node with a higher priority"
+    })
+    void handoverKeepsTheLeaseHoweverLongTheStopTakes(String cause, String why) {
+        until(3);
+        switch (cause) {
+            case "failure" -> {
+                rules.taskFailed(TASK, "broken", Duration.ZERO, nanos);
+                rules.resign(TASK, Duration.ZERO, nanos);
+            }
+            case "stop" -> rules.setExternalStop(TASK, () -> "", Duration.ofSeconds(9));
+            case "freeze" -> rules.freeze(TASK, true);
+            case "task" -> {
+                rules.hasWork(TASK, false);
+                addCandidate(TASK, "b");
+            }
+            default -> addCandidate(TASK, "b+");
+        }
+
+        String decisions = until(181);
+
+        assertTrue(first(Decision.Stop.class).why().startsWith(why), decisions);
+        assertTrue(
+                decisions.endsWith("171 Renew, 180 Renew")
+                        && state().held().orElseThrow().holder().isStopOverdue(),
+                decisions);
+        assertTrue(
+                decisions.contains(Map.of("stop", 72, "priority", 81).getOrDefault(cause, 63) + " Update"), decisions);
+        assertEquals(cause.equals("priority"), decisions.contains("13 Stop"), decisions);
+        assertEquals(
+                cause.equals("failure"),
+                state().candidates().get(0).shownFailure().equals("broken"));
+    }
+
+    @Test
+    void leaseCoversTheStopByAnotherProcess() {
+        rules.setExternalStop(TASK, () -> "proof of the stop", Duration.ofSeconds(20));
+
+        assertEquals("0 Claim, 0 Lead until 36", until(1));
+
+        assertEquals(60_000, store.term(1).orElseThrow().millis());
+        assertEquals("proof of the stop", state().held().orElseThrow().holder().exitProofDigest());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 1, '0 Release, 0 Claim, 0 Lead until 36'", "a, 3, ''", "b, 1, ''"})
+    void releasesOnlyTheLeaseOfAnEarlierStartOfItsOwnNode(char node, long start, String expected) {
+        holdElsewhere(TASK, node, start);
+
+        assertEquals(expected, until(1));
+    }
+
+    @Test
+    void releaseForAnEndedProcessWaitsForItsTurnAndIsRepeated() {
+        rules.withdraw(TASK);
+        holdElsewhere("other", 'c', 1);
+        addCandidate("other", "b");
+        lost.add(Decision.Release.class);
+
+        rules.processEnded("proof of c");
+
+        assertEquals("4 Release", until(13));
+        assertEquals("", until(14));
+        assertEquals("14 Release", until(15));
+    }
+
+    @Test
+    void withdrawalLeavesNoRecord() {
+        until(1);
+
+        rules.withdraw(TASK);
+        assertEquals("1 Stop", until(2));
+        rules.stopped(TASK, 1, nanos);
+
+        assertEquals("2 Release", until(3));
+        assertTrue(rules.isDone() && store.withPrefix("").isEmpty());
+    }
+
+    @Test
+    void newCandidacyDoesNotInheritTheTenureOfAClosedOne() {
+        until(1);
+        rules.enter(TASK, 5, false);
+        assertEquals("", until(2));
+        assertEquals(
+                new Candidate(Elections.id('a'), "a", 5, true, "", "", ""),
+                state().candidates().get(0));
+
+        rules.withdraw(TASK);
+        rules.enter(TASK, 0, false);
+
+        assertEquals("2 Stop", until(3));
+        assertTrue(first(Decision.Stop.class).isResignation());
+        assertFalse(state().candidates().get(0).hasWork());
+    }
+
+    @Test
+    void longerLeaseCountsOnlyWhenTheStoreHasConfirmedIt() {
+        until(6);
+        unanswered.add(Decision.ChangeLease.class);
+
+        rules.setTiming(new LeaseTiming(LEASE.multipliedBy(2)));
+        assertEquals("6 ChangeLease, 9 Renew, 9 Lead until 45", until(11));
+        unanswered.clear();
+
+        assertEquals("11 ChangeLease, 18 Renew, 18 Lead until 90", until(30));
+    }
+
+    @Test
+    void shorterLeaseIsStoredOnlyWhenTheFormerTenureIsOver() {
+        until(1);
+
+        rules.setTiming(new LeaseTiming(LEASE.dividedBy(2)));
+
+        assertTrue(until(35).endsWith("31 Renew, 31 Lead until 49"));
+        assertEquals(40_000, store.term(1).orElseThrow().millis());
+        until(37);
+        assertEquals(20_000, store.term(1).orElseThrow().millis());
+    }
+
+    @Test
+    void leaseThatIsFoundMayBeThatOfAnEarlierAndShorterClaim() {
+        isAnswering = false;
+        until(1);
+        Decision.Claim late = first(Decision.Claim.class);
+        rules.setTiming(new LeaseTiming(LEASE.multipliedBy(2)));
+        rules.written(late.number(), UNKNOWN, nanos);
+        assertEquals("1 Claim", until(2));
+
+        apply(LeadershipCommands.command(late));
+        rules.written(first(Decision.Claim.class).number(), UNKNOWN, nanos);
+        rules.leasesLost(requested -> requested < START);
+        isAnswering = true;
+        lost.add(Decision.ChangeLease.class);
+
+        assertEquals("2 ChangeLease, 2 Renew, 2 Lead until 38", until(3));
+    }
+
+    @Test
+    void manyLeasesShareARenewalAndSurviveTheEndOfOne() {
+        until(4);
+        List.of("w", "x", "y").forEach(name -> rules.enter(name, 0, false));
+        until(5);
+        rules.enter("z", 0, false);
+        until(6);
+        isComplete = false;
+        apply(new Command.Write(new KvWrite.Revoke(1)));
+
+        assertEquals("9 Renew, ".repeat(5) + "9 Stop" + ", 9 Lead until 45".repeat(3), until(10));
+
+        assertEquals(List.of(1L, 2L, 3L, 4L), first(Decision.Renew.class).leases());
+    }
+
+    @Test
+    void handsOverOnlyWhatExceedsItsShare() {
+        rules.enter("second", 0, false);
+        List.of(TASK, "second").forEach(name -> rules.setGroup(name, "g"));
+        rules.hasWork("second", true);
+        until(1);
+
+        List.of(TASK, "second").forEach(name -> addCandidate(name, "bg"));
+        String decisions = until(40);
+
+        assertEquals(2, decisions.split("Stop", -1).length, decisions);
+        assertEquals(
+                new Decision.Stop("second", 1, "it had more than its share of the group g", false),
+                first(Decision.Stop.class));
+    }
+
+    /** The other candidate comes first, but neither claims nor preempts. */
+    private String behindAnother(int second) {
+        rules.enter(TASK, 0, false);
+        addCandidate(TASK, "b+");
+        return until(second);
+    }
+
+    private void addCandidate(String name, String word) {
+        apply(LeadershipCommands.command(
+                new Decision.Enter(0, LEASE, new TreeMap<>(Map.of(name, Elections.candidate(word))))));
+    }
+
+    private void holdElsewhere(String name, char node, long start) {
+        apply(LeadershipCommands.command(
+                new Decision.Claim(0, LEASE, name, Elections.holder(node, start), LEASE, Optional.empty())));
+    }
+
+    /** Returns the decisions before this second, except for candidacies. */
+    private String until(int second) {
+        long end = START + second * SECOND;
+        var text = new StringJoiner(", ");
+        decided.clear();
+        for (int steps = 0; nanos < end; steps++) {
+            assertTrue(steps < 200, "busy loop");
+            List<Decision> decisions = rules.decide(
+                    new ClusterSnapshot(
+                            Elections.id('a'),
+                            "a",
+                            isComplete,
+                            states(),
+                            Elections.of("a b").nodes(),
+                            true),
+                    nanos,
+                    Instant.EPOCH);
+            decisions.forEach(decision -> execute(decision, text));
+            if (decisions.stream().noneMatch(Decision.Write.class::isInstance)) {
+                nanos = Math.min(end, Math.max(nanos, rules.deadlineNanos()));
+            }
+        }
+        return text.toString();
+    }
+
+    private void execute(Decision decision, StringJoiner text) {
+        decided.add(decision);
+        Class<?> type = decision.getClass();
+        if (type != Decision.Enter.class && type != Decision.Withdraw.class) {
+            text.add((nanos - START) / SECOND + " " + type.getSimpleName()
+                    + (decision instanceof Decision.Lead lead ? " until " + (lead.untilNanos() - START) / SECOND : ""));
+        }
+        if (decision instanceof Decision.Write write && (isAnswering || write instanceof Decision.Enter)) {
+            Outcome outcome = lost.contains(type) ? UNKNOWN : apply(LeadershipCommands.command(write));
+            rules.written(write.number(), unanswered.contains(type) ? UNKNOWN : outcome, nanos);
+        }
+    }
+
+    private Outcome apply(Command command) {
+        return StoreCommands.apply(command, store, new WriteContext("", 0, 1 << 20, change -> {}, lease -> {}))
+                .outcome(CommandId.madeAt(0), false);
+    }
+
+    private SortedMap<String, ClusterSnapshot.LeadershipState> states() {
+        return LeadershipStates.of(RecordSnapshot.of(store)).leaderships();
+    }
+
+    private ClusterSnapshot.LeadershipState state() {
+        return states().get(TASK);
+    }
+
+    private <T> T first(Class<T> type) {
+        return decided.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+}
