@@ -29,6 +29,8 @@ open module io.arewealive.core {
             io.arewealive.test;
     exports io.arewealive.core.failover.jobs.rules to
             io.arewealive.test;
+    exports io.arewealive.core.failover.lease.rules to
+            io.arewealive.test;
     exports io.arewealive.core.records to
             io.arewealive.test;
     exports io.arewealive.core.remedy to

@@ -2,7 +2,7 @@ package io.arewealive.core.failover;
 
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.ProblemAlerts;
 import io.arewealive.event.EventType;
 import io.arewealive.status.Severity;

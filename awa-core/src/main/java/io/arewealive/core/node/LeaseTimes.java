@@ -2,7 +2,7 @@ package io.arewealive.core.node;
 
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.failover.leadership.rules.LeaseTiming;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.arewealive.core.node;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
-import io.arewealive.core.failover.context.MajorityClock;
+import io.arewealive.core.controller.MajorityClock;
 import io.arewealive.core.failover.jobs.JobEntries;
 import io.arewealive.core.failover.jobs.JobProblems;
 import io.arewealive.core.failover.jobs.JobRecords;

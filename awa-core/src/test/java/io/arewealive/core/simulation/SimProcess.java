@@ -6,7 +6,7 @@ import static io.arewealive.core.simulation.Simulation.SECOND;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.runtime.publish.KeyHistory;
 import java.time.Duration;

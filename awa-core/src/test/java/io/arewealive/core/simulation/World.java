@@ -1,7 +1,7 @@
 package io.arewealive.core.simulation;
 
 import io.arewealive.core.consensus.raft.Epoch;
-import io.arewealive.core.failover.leadership.rules.LeaseTiming;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.arewealive.test;
 
-import io.arewealive.core.failover.leadership.rules.RenewedLease;
+import io.arewealive.core.failover.lease.rules.RenewedLease;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.LockStatus;

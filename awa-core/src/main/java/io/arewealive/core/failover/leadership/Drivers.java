@@ -1,7 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.failover.Attendance;
 import io.arewealive.failover.Driver;

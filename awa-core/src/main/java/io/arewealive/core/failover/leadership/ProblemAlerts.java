@@ -3,7 +3,7 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.event.EventType;
 import io.arewealive.kv.KvWrite;

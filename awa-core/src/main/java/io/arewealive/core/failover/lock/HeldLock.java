@@ -2,8 +2,8 @@ package io.arewealive.core.failover.lock;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
-import io.arewealive.core.failover.context.ControllerContext;
-import io.arewealive.core.failover.leadership.rules.RenewedLease;
+import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.failover.lease.rules.RenewedLease;
 import io.arewealive.failover.ClusterLock;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;

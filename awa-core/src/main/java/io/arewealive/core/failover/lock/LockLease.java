@@ -5,7 +5,7 @@ import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.lock.LockRecords.LockHolder;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;

@@ -3,7 +3,7 @@ package io.arewealive.core.failover.lock;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.base.thread.AsyncLogger;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.LockAttempt;

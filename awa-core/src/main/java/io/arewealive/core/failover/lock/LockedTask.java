@@ -2,9 +2,9 @@ package io.arewealive.core.failover.lock;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.context.ControllerContext;
-import io.arewealive.core.failover.context.LeaseLosses;
-import io.arewealive.core.failover.leadership.rules.RenewedLease;
+import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.failover.lease.LeaseLosses;
+import io.arewealive.core.failover.lease.rules.RenewedLease;
 import io.arewealive.failover.LeaderTask;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;

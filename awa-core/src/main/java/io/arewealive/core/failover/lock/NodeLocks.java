@@ -1,7 +1,7 @@
 package io.arewealive.core.failover.lock;
 
-import io.arewealive.core.failover.context.ControllerContext;
-import io.arewealive.core.failover.context.LeaseLosses;
+import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.failover.lease.LeaseLosses;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.part.Registration;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.packages.host.FenceDevices;
 import io.arewealive.core.failover.packages.host.FormerSupervisors;

@@ -2,8 +2,8 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.agents.WatchdogDevice;
-import io.arewealive.core.failover.context.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.leadership.Successors;
 import io.arewealive.core.failover.packages.host.FenceDevices;

@@ -2,7 +2,7 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageEvents;

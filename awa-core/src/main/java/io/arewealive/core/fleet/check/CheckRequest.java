@@ -6,7 +6,7 @@ import io.arewealive.check.CheckResult.CheckState;
 import io.arewealive.check.CheckSeal;
 import io.arewealive.check.CheckTerms;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;

@@ -7,7 +7,7 @@ import io.arewealive.check.CheckTerms;
 import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.BoundedMap;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
 import io.arewealive.core.settings.ExecSettings;

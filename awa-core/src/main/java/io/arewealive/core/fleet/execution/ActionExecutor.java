@@ -6,7 +6,7 @@ import io.arewealive.core.base.values.Units;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.action.ActionEvents;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;

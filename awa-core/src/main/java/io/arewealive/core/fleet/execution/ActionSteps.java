@@ -1,6 +1,6 @@
 package io.arewealive.core.fleet.execution;
 
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.probe.TimedProbe;
 import io.arewealive.core.fleet.service.Level;

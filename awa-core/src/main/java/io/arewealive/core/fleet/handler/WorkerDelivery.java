@@ -3,7 +3,7 @@ package io.arewealive.core.fleet.handler;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.values.Backoff;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.event.Event;

@@ -1,6 +1,6 @@
 package io.arewealive.core.fleet.handler;
 
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.event.Events;
 import io.arewealive.failover.Failover;

@@ -1,7 +1,7 @@
 package io.arewealive.core.fleet.probe;
 
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.ServiceAction;
 import io.arewealive.core.fleet.service.ServiceDefinition;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.step.Input;
-import io.arewealive.core.failover.context.ControllerContext;
-import io.arewealive.core.failover.context.MajorityClock;
+import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.controller.MajorityClock;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.core.simulation.LocalCluster;

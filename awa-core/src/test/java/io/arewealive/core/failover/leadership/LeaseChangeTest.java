@@ -13,7 +13,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
 import io.arewealive.core.failover.leadership.rules.Decision;
 import io.arewealive.core.failover.leadership.rules.LeadershipRules;
-import io.arewealive.core.failover.leadership.rules.LeaseTiming;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.records.RecordCache;
 import io.arewealive.node.NodeId;
 import io.arewealive.testkit.Effort;

@@ -14,7 +14,7 @@ import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Freshness;
 import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.core.runtime.publish.KeyHistory;

@@ -3,7 +3,7 @@ package io.arewealive.core.failover.lock;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.core.simulation.SimThread;
 import io.arewealive.failover.LeaderTask;

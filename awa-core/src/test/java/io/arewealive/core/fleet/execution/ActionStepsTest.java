@@ -3,7 +3,7 @@ package io.arewealive.core.fleet.execution;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.arewealive.core.failover.context.ControllerContext;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.ServiceAction;

@@ -1,8 +1,8 @@
 package io.arewealive.core.failover.jobs.rules;
 
 import io.arewealive.command.Outcome;
-import io.arewealive.core.failover.leadership.rules.LeaseTiming;
-import io.arewealive.core.failover.leadership.rules.RenewedLease;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
+import io.arewealive.core.failover.lease.rules.RenewedLease;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.DueTimes;

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership.rules;
 
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

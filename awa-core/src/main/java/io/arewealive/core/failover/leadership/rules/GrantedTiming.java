@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership.rules;
 
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Optional;

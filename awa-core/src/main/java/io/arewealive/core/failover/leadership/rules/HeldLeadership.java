@@ -2,6 +2,8 @@ package io.arewealive.core.failover.leadership.rules;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
+import io.arewealive.core.failover.lease.rules.RenewedLease;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,6 +7,8 @@ import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.HeldLeadership.Resignation;
 import io.arewealive.core.failover.leadership.rules.HeldLeadership.Stage;
 import io.arewealive.core.failover.leadership.rules.OrphanedLeases.OrphanedLease;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
+import io.arewealive.core.failover.lease.rules.RenewedLease;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import io.arewealive.command.Outcome;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.List;

@@ -11,6 +11,7 @@ import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.LeadershipCommands;
 import io.arewealive.core.failover.leadership.LeadershipStates;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.simulation.StoreCommands;
 import io.arewealive.kv.KvWrite;

@@ -1,5 +1,5 @@
 /** What the controllers of a node share. */
 @NullMarked
-package io.arewealive.core.failover.context;
+package io.arewealive.core.controller;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.context;
+package io.arewealive.core.failover.lease;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.packages.rules.PackageFixture;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;

@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.leadership.rules;
+package io.arewealive.core.failover.lease.rules;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
@@ -68,7 +68,7 @@ public final class RenewedLease {
     }
 
     /** Applies to answers from now on. The next renewal is not postponed: a longer interval would outlast the current tenure. */
-    void setMargins(Margins next) {
+    public void setMargins(Margins next) {
         margins = next;
         renewalNanos = Math.min(renewalNanos, sentNanos + next.interval().toNanos());
     }
@@ -122,7 +122,7 @@ public final class RenewedLease {
     }
 
     /** Returns whether the lease is gone, or a whole tenure has passed without a confirmation. */
-    boolean isOver(long nanos) {
+    public boolean isOver(long nanos) {
         return isGone() || nanos - untilNanos >= 0;
     }
 
@@ -136,7 +136,7 @@ public final class RenewedLease {
         return nowNanos - untilNanos >= 0 ? OptionalLong.of(confirmedNanos) : OptionalLong.empty();
     }
 
-    long untilNanos() {
+    public long untilNanos() {
         return untilNanos;
     }
 

@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.leadership.rules;
+package io.arewealive.core.failover.lease.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

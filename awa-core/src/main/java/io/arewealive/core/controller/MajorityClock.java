@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.context;
+package io.arewealive.core.controller;
 
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.status.ClusterStatus;

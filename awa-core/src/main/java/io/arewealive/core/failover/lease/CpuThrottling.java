@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.context;
+package io.arewealive.core.failover.lease;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.leadership.rules;
+package io.arewealive.core.failover.lease.rules;
 
 import java.time.Duration;
 
@@ -21,12 +21,12 @@ public record LeaseTiming(Duration lease) {
      * Returns for how long the holder relies on a lease, counted from when it sent the request. The rest of the lease is for stopping its
      * work and for clock drift.
      */
-    Duration tenure() {
+    public Duration tenure() {
         return lease.minus(turn());
     }
 
     /** Returns the interval between renewals. */
-    Duration renewal() {
+    public Duration renewal() {
         return Duration.ofNanos(tenure().toNanos() / RENEWALS_PER_TENURE);
     }
 
@@ -36,7 +36,7 @@ public record LeaseTiming(Duration lease) {
      *
      * @param position the number of candidates before it
      */
-    Duration claimDelay(int position) {
+    public Duration claimDelay(int position) {
         long late = Math.max(0, position - PROMPT_CANDIDATES);
         return Duration.ofNanos(turn().toNanos() * (position + late * (LATE_TURNS - 1)));
     }
@@ -45,7 +45,7 @@ public record LeaseTiming(Duration lease) {
      * Returns how much longer the other candidates wait for the one that a balancing group needs. It has usually just started, and many
      * leaderships to claim; each one that another node takes must move again.
      */
-    Duration headStart(int groupSize) {
+    public Duration headStart(int groupSize) {
         return Duration.ofNanos(
                 turn().toNanos() * Math.min(MAX_HEAD_START_TURNS, MIN_HEAD_START_TURNS + groupSize / CLAIMS_PER_TURN));
     }

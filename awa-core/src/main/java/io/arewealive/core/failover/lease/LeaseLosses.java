@@ -1,8 +1,9 @@
-package io.arewealive.core.failover.context;
+package io.arewealive.core.failover.lease;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;

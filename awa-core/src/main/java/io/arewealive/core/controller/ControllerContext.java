@@ -1,4 +1,4 @@
-package io.arewealive.core.failover.context;
+package io.arewealive.core.controller;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
