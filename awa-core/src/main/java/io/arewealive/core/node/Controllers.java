@@ -17,6 +17,8 @@ import io.arewealive.core.fleet.handler.Workers;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
 import io.arewealive.core.fleet.probe.ServiceMonitor;
+import io.arewealive.core.node.api.CoreMonitoring;
+import io.arewealive.core.node.settings.LeaseTimes;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.core.settings.AwaConfig;

@@ -3,6 +3,7 @@ package io.arewealive.core.node;
 import io.arewealive.StartException;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.node.api.StatusAssembler;
 import io.arewealive.core.settings.Extensions;
 import io.arewealive.internal.InterfaceWait;
 import io.arewealive.spi.NodeExtension;

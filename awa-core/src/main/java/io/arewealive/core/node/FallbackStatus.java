@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Creates the snapshots that a node publishes before its loop has started and after it has failed. */
-final class FallbackStatus {
+public final class FallbackStatus {
 
     private FallbackStatus() {}
 
-    static NodeSnapshot initial(String cluster, Node self, String security, Instant now) {
+    public static NodeSnapshot initial(String cluster, Node self, String security, Instant now) {
         return new NodeSnapshot(
                 new ClusterStatus(
                         cluster,

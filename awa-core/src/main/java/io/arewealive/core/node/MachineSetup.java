@@ -5,6 +5,8 @@ import io.arewealive.core.consensus.machine.context.DiscoverySetup;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.core.network.setup.ChannelTiming;
+import io.arewealive.core.node.api.Version;
+import io.arewealive.core.node.settings.LeaseTimes;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
 import io.arewealive.core.settings.DiscoverySettings;

@@ -8,6 +8,7 @@ import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.node.api.StatusAssembler;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ExtensionRules;

@@ -1,4 +1,4 @@
-/** Assembles one node and implements the public API. */
+/** Assembles one node from its parts, starts it and closes it. */
 @NullMarked
 package io.arewealive.core.node;
 

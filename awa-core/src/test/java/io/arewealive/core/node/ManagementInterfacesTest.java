@@ -9,6 +9,8 @@ import static org.mockito.Mockito.when;
 
 import io.arewealive.StartException;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.node.api.StatusAssembler;
+import io.arewealive.core.node.api.StatusAssemblerTest;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.NodeId;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone.command.recovery;
 
-import io.arewealive.core.node.Restoration;
+import io.arewealive.core.node.recovery.Restoration;
 import io.arewealive.core.storage.log.BackupFile;
 import io.arewealive.core.storage.log.BadBackupException;
 import io.arewealive.standalone.cli.CommandFailed;

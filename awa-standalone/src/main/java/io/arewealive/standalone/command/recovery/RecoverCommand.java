@@ -1,6 +1,6 @@
 package io.arewealive.standalone.command.recovery;
 
-import io.arewealive.core.node.ForcedRecovery;
+import io.arewealive.core.node.recovery.ForcedRecovery;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;

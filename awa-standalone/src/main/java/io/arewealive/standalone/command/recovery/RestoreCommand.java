@@ -1,7 +1,7 @@
 package io.arewealive.standalone.command.recovery;
 
 import io.arewealive.core.base.files.Ownership;
-import io.arewealive.core.node.Restoration;
+import io.arewealive.core.node.recovery.Restoration;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ConfigLoader;
 import io.arewealive.core.storage.log.BackupFile;

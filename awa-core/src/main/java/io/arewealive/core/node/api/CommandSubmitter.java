@@ -1,0 +1,102 @@
+package io.arewealive.core.node.api;
+
+import io.arewealive.Cluster;
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.remedy.SharedTexts;
+import io.arewealive.core.remedy.Wording;
+import io.arewealive.core.runtime.NoReply;
+import io.arewealive.core.runtime.PendingCalls;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Submits commands to the loop and waits for their outcomes.
+ *
+ * @param author the author that is recorded with the commands
+ */
+public record CommandSubmitter(PendingCalls calls, Wording wording, String author) {
+
+    /** The author if the caller does not name one. */
+    private static final String DEFAULT_AUTHOR = "operator";
+
+    static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
+
+    public CommandSubmitter(PendingCalls calls, Wording wording) {
+        this(calls, wording, DEFAULT_AUTHOR);
+    }
+
+    /** Returns a submitter for another author. */
+    public CommandSubmitter by(String whom) {
+        return new CommandSubmitter(calls, wording, Cluster.requireAuthor(whom));
+    }
+
+    CommandId newCommandId() {
+        return calls.newCommandId();
+    }
+
+    /**
+     * Submits a command and waits for its outcome. An id that was not created by {@link #newCommandId}, such as that of a client of an
+     * older version, prevents a second execution only as long as the command's outcome is stored.
+     */
+    public Outcome submit(CommandId id, Command command, Duration timeout) {
+        requireTimeout(timeout);
+        boolean isEarlyId = calls.startup().takeEarlyId(id);
+        Duration left = calls.startup().await(timeout);
+        Outcome outcome = send(id, command, left);
+        if (isEarlyId && outcome instanceof Outcome.Unknown unknown && unknown.forgotten()) {
+            return send(newCommandId(), command, left); // no attempt with the former id is ever applied
+        }
+        return outcome;
+    }
+
+    private Outcome send(CommandId id, Command command, Duration left) {
+        return inOwnWording(calls.ask(
+                Outcome.class,
+                left,
+                token -> new Input.Submit(token, id, author, command, left.toNanos()),
+                noReply -> outcomeOf(id, noReply)));
+    }
+
+    private Outcome inOwnWording(Outcome outcome) {
+        return outcome instanceof Outcome.Refused refused
+                ? new Outcome.Refused(
+                        refused.commandId(),
+                        refused.reason(),
+                        refused.revision(),
+                        SharedTexts.in(wording.style(), refused.message()))
+                : outcome;
+    }
+
+    private static Outcome outcomeOf(CommandId id, NoReply noReply) {
+        return noReply.mayHaveEffect()
+                ? new Outcome.Unknown(id, noReply.reason() + "; query the outcome later by the command's id " + id)
+                : new Outcome.NoLeader(id, "nothing was written, because " + noReply.message());
+    }
+
+    /**
+     * Submits a command without waiting.
+     *
+     * @param earlier the id to use; empty for a new one
+     * @param then receives the outcome, on any thread, and must return immediately
+     */
+    public void submit(Optional<CommandId> earlier, Command command, Duration timeout, Consumer<Outcome> then) {
+        requireTimeout(timeout);
+        CommandId id = earlier.orElseGet(this::newCommandId);
+        calls.askAsync(
+                Outcome.class,
+                token -> new Input.Submit(token, id, author, command, timeout.toNanos()),
+                noReply -> outcomeOf(id, noReply),
+                outcome -> then.accept(inOwnWording(outcome)));
+    }
+
+    static void requireTimeout(Duration timeout) {
+        if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
+            throw new IllegalArgumentException("timeout " + timeout.toMillis() + "ms must lie between 1ms and 10m");
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.arewealive.core.node.api;
+
+import io.arewealive.Awa;
+import io.arewealive.StartException;
+import io.arewealive.ask.Questions;
+import io.arewealive.ask.Requests;
+import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.failover.lock.StoredLock;
+import io.arewealive.core.fleet.command.CommandDispatcher;
+import io.arewealive.core.network.requests.NodeRequests;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.remedy.Wording;
+import io.arewealive.core.runtime.publish.EventBus;
+import io.arewealive.core.runtime.publish.SnapshotHolder;
+import io.arewealive.event.AwaListener;
+import io.arewealive.event.EventStream;
+import io.arewealive.failover.Failover;
+import io.arewealive.failover.LockStatus;
+import io.arewealive.heartbeat.Heartbeat;
+import io.arewealive.heartbeat.Monitoring;
+import io.arewealive.internal.FormerQuestions;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.LocalState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Implements the part of the public API that is only available within the JVM of the node. Contains no logic. */
+public final class CoreAwa extends CoreCluster implements Awa {
+
+    private final SnapshotHolder snapshots;
+    private final Failover failover;
+    private final CoreMonitoring monitoring;
+    private final NodeRequests requests;
+    private final EventBus bus;
+    private final Wording wording;
+    private final CommandDispatcher.KeyOperations keys;
+    private final Supplier<LocalState> localState;
+    private final BooleanSupplier awaitsFirstJoin;
+    private final boolean failFast;
+    private final Runnable closing;
+
+    public CoreAwa(
+            Sources sources,
+            CommandSubmitter commands,
+            Failover failover,
+            CoreMonitoring.Registries registries,
+            NodeRequests requests,
+            EventBus bus,
+            Supplier<LocalState> localState,
+            BooleanSupplier awaitsFirstJoin,
+            boolean failFast,
+            Runnable closing) {
+        super(sources, commands, false);
+        this.snapshots = sources.snapshots();
+        this.failover = failover;
+        this.monitoring = new CoreMonitoring(registries, operations(), commands.wording());
+        this.requests = requests;
+        this.bus = bus;
+        this.wording = commands.wording();
+        this.keys = sources.dispatch().keys();
+        this.localState = localState;
+        this.awaitsFirstJoin = awaitsFirstJoin;
+        this.failFast = failFast;
+        this.closing = closing;
+    }
+
+    @Override
+    public NodeId id() {
+        return snapshots.latest().status().viewerId();
+    }
+
+    @Override
+    public LocalState localState() {
+        return localState.get();
+    }
+
+    @Override
+    public boolean awaitsFirstJoin() {
+        return awaitsFirstJoin.getAsBoolean();
+    }
+
+    @Override
+    @Deprecated
+    public Questions questions() {
+        return new FormerQuestions(requests);
+    }
+
+    @Override
+    public Requests requests() {
+        return requests;
+    }
+
+    @Override
+    public Failover failover() {
+        return failover;
+    }
+
+    @Override
+    public List<LockStatus> locks(Duration timeout) {
+        return StoredLock.all(keyValue(), timeout);
+    }
+
+    @Override
+    public Monitoring monitoring() {
+        return monitoring;
+    }
+
+    @Override
+    @Deprecated
+    public Heartbeat heartbeat() {
+        return monitoring;
+    }
+
+    @Override
+    public String renewKeys() throws InterruptedException {
+        try {
+            return keys.renew();
+        } catch (RejectedException e) {
+            throw new IllegalStateException(e.describe(wording), e);
+        }
+    }
+
+    @Override
+    public void addListener(AwaListener listener, Set<EventStream> streams) {
+        bus.add(listener, streams);
+    }
+
+    @Override
+    public void removeListener(AwaListener listener) {
+        bus.remove(listener);
+    }
+
+    @Override
+    public boolean awaitJoined(Duration timeout) throws InterruptedException {
+        boolean known = snapshots.await(snapshot -> snapshot.joined() || (failFast && isRefused(snapshot)), timeout);
+        if (failFast && isRefused(snapshots.latest())) {
+            throw new StartException(
+                    StartException.Reason.REFUSED,
+                    "the cluster refuses this node: " + refusal().orElse(""));
+        }
+        return known;
+    }
+
+    @Override
+    public Optional<String> refusal() {
+        return snapshots.latest().refusal();
+    }
+
+    private static boolean isRefused(NodeSnapshot snapshot) {
+        return snapshot.refusal().isPresent();
+    }
+
+    @Override
+    public void close() {
+        closing.run();
+    }
+}

@@ -1,0 +1,82 @@
+package io.arewealive.core.node.api;
+
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordUpdates;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.core.records.RejectedException;
+import io.arewealive.core.records.ReplicatedRecords;
+import io.arewealive.core.runtime.StartupWait;
+import io.arewealive.status.ClusterStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Applies changes of replicated records for the public API, on behalf of one author.
+ *
+ * @param records the replicated records
+ * @param commands submits the writes
+ * @param status returns the status of the cluster
+ * @param clock returns the time of the cluster
+ */
+record RecordChanges(
+        ReplicatedRecords records, CommandSubmitter commands, Supplier<ClusterStatus> status, Supplier<Instant> clock) {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    /** Computes the records to write. Throws a {@link RejectedException} if the request is not possible. */
+    @FunctionalInterface
+    interface Request {
+        Change change(RecordSnapshot records, ClusterStatus status, Instant now);
+    }
+
+    /**
+     * Applies a change and returns its outcome. The first attempt has the given command id; further ones, after a conflict with another client,
+     * have ids of their own.
+     */
+    Outcome apply(CommandId commandId, Duration timeout, Request request) {
+        return apply(commandId, timeout, current -> true, request);
+    }
+
+    /** The same, after waiting within the timeout until the records show the caller's earlier calls. */
+    Outcome apply(CommandId commandId, Duration timeout, Predicate<RecordSnapshot> isCurrent, Request request) {
+        CommandSubmitter.requireTimeout(timeout);
+        StartupWait startup = commands.calls().startup();
+
+        Duration left = startup.await(timeout);
+        while (startup.isStarting() || !isCurrent.test(records.snapshot())) {
+            left = left.minus(POLL_INTERVAL);
+            if (left.compareTo(POLL_INTERVAL) < 0 || Thread.currentThread().isInterrupted()) {
+                return status.get().quorum()
+                        ? new Outcome.NoLeader(
+                                commandId,
+                                "nothing was written, because an earlier call of this node is not recorded yet; try again")
+                        : new Outcome.NoQuorum(
+                                commandId,
+                                "no quorum, so nothing was written; the status of this node names the cause");
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        return write(commandId, left, request);
+    }
+
+    private Outcome write(CommandId commandId, Duration timeout, Request request) {
+        var isFirst = new AtomicBoolean(true);
+        var updates = new RecordUpdates(
+                records,
+                command -> commands.submit(
+                        isFirst.getAndSet(false) ? commandId : commands.newCommandId(), command, timeout));
+        try {
+            return updates.apply(current -> request.change(current, status.get(), clock.get()))
+                    .orElseThrow();
+        } catch (RejectedException e) {
+            return new Outcome.Refused(commandId, Refusal.INVALID, e.describe(commands.wording()));
+        }
+    }
+}

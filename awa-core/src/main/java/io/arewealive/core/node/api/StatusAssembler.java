@@ -1,0 +1,263 @@
+package io.arewealive.core.node.api;
+
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.core.controller.MajorityClock;
+import io.arewealive.core.failover.jobs.JobEntries;
+import io.arewealive.core.failover.jobs.JobProblems;
+import io.arewealive.core.failover.jobs.JobRecords;
+import io.arewealive.core.failover.jobs.JobSection;
+import io.arewealive.core.failover.leadership.LeaderTaskProblems;
+import io.arewealive.core.failover.leadership.LeadershipView;
+import io.arewealive.core.failover.leadership.VacantLeaderships;
+import io.arewealive.core.failover.packages.ColocatedPackages;
+import io.arewealive.core.failover.packages.PackageProblems;
+import io.arewealive.core.failover.packages.rules.PackageSection;
+import io.arewealive.core.fleet.handler.WorkerProgress;
+import io.arewealive.core.fleet.registry.ServiceProblems;
+import io.arewealive.core.fleet.registry.ServiceSection;
+import io.arewealive.core.fleet.registry.UnreadableRecords;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.ReplicatedRecords;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
+import io.arewealive.core.runtime.publish.SnapshotHolder;
+import io.arewealive.core.settings.HeapCheck;
+import io.arewealive.failover.DriverStatus;
+import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.LocalState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.RemedyStyle;
+import io.arewealive.status.Section;
+import io.arewealive.status.Sections;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assembles the status that this node publishes: the snapshot of the loop, and the problems that the loop cannot report, which are those of
+ * management interfaces, threads, and a loop that has not published for too long. Thread-safe.
+ */
+public final class StatusAssembler {
+
+    private final SnapshotHolder snapshots;
+    private final Threads threads;
+    private final RemedyStyle style;
+    private final ReplicatedRecords records;
+    private final ServiceSection services;
+    private final VacantLeaderships vacancies;
+    private final Supplier<Instant> wall;
+    private final HeapCheck heap = HeapCheck.ofProcess();
+    private final Map<String, List<Problem>> byInterface = new ConcurrentHashMap<>();
+    private volatile Supplier<List<Problem>> localProblems = List::of;
+    private volatile Supplier<List<DriverStatus>> drivers = List::of;
+    private volatile Supplier<Map<String, String>> scheduleConflicts = Map::of;
+    private volatile AssembledStatus last = new AssembledStatus(null, List.of(), null);
+
+    private volatile @Nullable Leaderships lastLeaderships;
+
+    /** The rows of the leaderships and their sources. Predicting their successors takes longer than the rest of a status. */
+    private record Leaderships(RecordSnapshot records, ClusterStatus status, List<LeadershipStatus> rows) {}
+
+    /** A status before and after the additions. As long as nothing changes, the same object is returned. */
+    private record AssembledStatus(
+            @Nullable ClusterStatus plain,
+            List<Problem> added,
+            @Nullable ClusterStatus shown) {}
+
+    /** @param wall the current time, to detect expired records */
+    public StatusAssembler(
+            SnapshotHolder snapshots,
+            ReplicatedRecords records,
+            Threads threads,
+            Supplier<Instant> wall,
+            RemedyStyle style) {
+        this.style = style;
+        this.snapshots = snapshots;
+        this.records = records;
+        this.threads = threads;
+        this.wall = wall;
+        this.vacancies = new VacantLeaderships(threads::nowNanos);
+        this.services = new ServiceSection(wall);
+    }
+
+    /** Sets the sources of this node's drivers and of schedules that differ from those of other nodes. */
+    public void setSources(Supplier<List<DriverStatus>> source, Supplier<Map<String, String>> conflicts) {
+        drivers = source;
+        scheduleConflicts = conflicts;
+    }
+
+    /** Sets the source of the problems of the packages, hooks and pools on this node. */
+    public void setLocalProblems(Supplier<List<Problem>> source) {
+        localProblems = source;
+    }
+
+    public void setProblems(String who, List<Problem> problems) {
+        byInterface.put(who, List.copyOf(problems));
+    }
+
+    /** Returns the status according to the latest snapshot. */
+    public ClusterStatus status() {
+        ClusterStatus status = snapshots.latest().status();
+        List<Problem> added = new ArrayList<>();
+        Duration age = snapshots.age();
+        if (age.compareTo(LocalState.MAX_STATUS_AGE) >= 0) {
+            added.add(outdated(status.viewer(), age));
+        }
+        return assemble(status, added);
+    }
+
+    /** Returns the complete status for one that the loop has just provided. */
+    public ClusterStatus assemble(ClusterStatus answered) {
+        return assemble(answered, new ArrayList<>());
+    }
+
+    private static Problem outdated(String viewer, Duration age) {
+        return new Problem(
+                ProblemCode.STATUS_OUTDATED,
+                Severity.CRITICAL,
+                viewer,
+                "this status is " + age.toSeconds() + " s old: " + viewer
+                        + " is blocked, and later changes are unknown",
+                "check the end of its log and the load of its host; restart it if it does not recover by itself");
+    }
+
+    private static Problem tooLarge(String viewer, String why, Wording wording) {
+        return new Problem(
+                ProblemCode.HEAP_TOO_SMALL,
+                Severity.WARNING,
+                viewer,
+                "the key-value store may grow larger than this node's heap can hold: awa.kv.max-bytes " + why,
+                "reduce it with " + wording.name(Remedies.changeSetting(ReplicatedSettings.KV_BYTES))
+                        + ", or increase the heap at the next start of " + viewer);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // identity is sufficient, and comparing two statuses is slow
+    private ClusterStatus assemble(ClusterStatus status, List<Problem> added) {
+        byInterface.values().forEach(added::addAll);
+        Wording wording = wording(status);
+        heap.refusal(snapshots.latest().settings(), wording)
+                .ifPresent(why -> added.add(tooLarge(status.viewer(), why, wording)));
+        added.addAll(threads.problems());
+        RecordSnapshot now = records.snapshot();
+        List<LeadershipStatus> leaderships =
+                part("leaderships", List.of(), added, () -> leaderships(now, status, added));
+        List<DriverStatus> driverStatuses = part("hooks", List.of(), added, () -> drivers(added));
+        JobSection jobs = part("schedules", JobSection.EMPTY, added, () -> jobs(now, status, added));
+        List<PackageStatus> packages =
+                part("packages", List.of(), added, () -> packages(now, leaderships, status, added));
+        added.addAll(part("workers", List.of(), added, () -> WorkerProgress.problems(now)));
+        Sections withServices = part("services", status.sections(), added, () -> withServices(now, status, added));
+        Sections sections = jobs.addTo(withServices)
+                .with(Section.LEADERSHIPS, leaderships)
+                .with(Section.DRIVERS, driverStatuses)
+                .with(Section.PACKAGES, packages);
+        if (added.isEmpty() && sections.equals(status.sections())) {
+            return status;
+        }
+        AssembledStatus former = last;
+        if (former.plain() == status
+                && former.shown() != null
+                && former.added().equals(added)
+                && former.shown().sections().equals(sections)) {
+            return former.shown();
+        }
+        ClusterStatus shown = with(status, added).with(sections);
+        last = new AssembledStatus(status, added, shown);
+        return shown;
+    }
+
+    /** Returns the wording for problems that stay as they are while the quorum comes and goes. */
+    public Wording wording() {
+        return Wording.of(style);
+    }
+
+    private Wording wording(ClusterStatus status) {
+        return new Wording(style, status.quorum());
+    }
+
+    /** Returns one part of the status. If that fails, it adds a critical problem, because the part may have contained one. */
+    private <T> T part(String name, T fallback, List<Problem> added, Supplier<T> source) {
+        try {
+            return source.get();
+        } catch (RuntimeException e) {
+            threads.failed("the status of " + name, e);
+            added.add(new Problem(
+                    ProblemCode.STATUS_INCOMPLETE,
+                    Severity.CRITICAL,
+                    threads.node(),
+                    "the status of " + name + " is unknown: " + e,
+                    "the log of " + threads.node() + " contains the stack trace; report it"));
+            return fallback;
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // as above
+    private List<LeadershipStatus> leaderships(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
+        Leaderships known = lastLeaderships;
+        if (known == null || known.records() != now || known.status() != status) {
+            known = new Leaderships(
+                    now,
+                    status,
+                    ColocatedPackages.next(
+                            now, LeadershipView.of(now, status.quorum()).withNext(status)));
+            lastLeaderships = known;
+        }
+        List<LeadershipStatus> leaderships = known.rows();
+        added.addAll(vacancies.problems(status, leaderships, PackageSection::isOfPackage, now, wording(status)));
+        added.addAll(LeaderTaskProblems.of(now, status, PackageSection::isOfPackage, wording(status)));
+        return leaderships;
+    }
+
+    private List<DriverStatus> drivers(List<Problem> added) {
+        List<DriverStatus> driverStatuses = drivers.get();
+        added.addAll(localProblems.get());
+        return driverStatuses;
+    }
+
+    private JobSection jobs(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
+        JobSection jobs = JobRecords.existIn(now)
+                ? JobSection.of(
+                        JobEntries.snapshot(now, status, status.quorum()),
+                        wall.get().plusMillis(MajorityClock.offsetMillis(status)))
+                : JobSection.EMPTY;
+        added.addAll(JobProblems.of(jobs, now, scheduleConflicts.get(), wording(status)));
+        return jobs;
+    }
+
+    private List<PackageStatus> packages(
+            RecordSnapshot now, List<LeadershipStatus> leaderships, ClusterStatus status, List<Problem> added) {
+        List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
+        added.addAll(PackageProblems.of(packages, now, status, wording(status)));
+        return packages;
+    }
+
+    private Sections withServices(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
+        Sections withServices = services.addTo(status.sections(), now, status);
+        added.addAll(ServiceProblems.of(withServices, wall.get(), wording(status)));
+        added.addAll(services.differences());
+        added.addAll(UnreadableRecords.of(now).problems(wording(status)));
+        return withServices;
+    }
+
+    private ClusterStatus with(ClusterStatus status, List<Problem> added) {
+        List<Problem> problems = new ArrayList<>(status.problems());
+        RecordSnapshot now = records.snapshot();
+        problems.replaceAll(each -> PackageProblems.explainFenced(each, now, status));
+        problems.removeIf(each -> PackageProblems.isSuperseded(each, now, status));
+        problems.addAll(added);
+
+        problems.sort(Comparator.comparing(Problem::severity).reversed());
+        return status.with(status.nodes(), problems);
+    }
+}

@@ -1,0 +1,71 @@
+package io.arewealive.core.node.settings;
+
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
+import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.ClusterSettings;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Warns once of each cluster-wide setting of this node's configuration that has no effect. Called from the loop only. */
+public final class IgnoredSettings {
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+
+    /** The last node of a rollout sees its values adopted within this time. */
+    private static final long DELAY_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final AwaConfig config;
+    private final LeaseTimes leases;
+    private final Set<String> changeable;
+    private final Set<String> warned = new HashSet<>();
+    private Optional<Map<String, String>> seen = Optional.empty();
+    private boolean usedOwnLease;
+    private boolean isDue;
+    private long dueNanos;
+
+    public IgnoredSettings(AwaConfig config, LeaseTimes leases) {
+        this.config = config;
+        this.leases = leases;
+        this.changeable = ReleaseValues.of(config).changeable().values().keySet();
+    }
+
+    public void update(NodeSnapshot snapshot, long nowNanos) {
+        if (!snapshot.joined()) {
+            return;
+        }
+        boolean usesOwnLease = leases.usesOwnLease(snapshot);
+        if (!seen.equals(Optional.of(snapshot.settings())) || usesOwnLease != usedOwnLease) {
+            seen = Optional.of(snapshot.settings());
+            usedOwnLease = usesOwnLease;
+            isDue = true;
+            dueNanos = nowNanos + DELAY_NANOS;
+        } else if (isDue && nowNanos - dueNanos >= 0) {
+            isDue = false;
+            Map<String, String> ignored = ClusterSettings.overridden(config, snapshot.settings());
+            ignored.keySet().removeIf(key -> usesOwnLease && key.equals(LeaseTimes.KEY));
+            warned.retainAll(ignored.keySet());
+            ignored.forEach((key, effective) -> {
+                if (warned.add(key)) {
+                    warn(key, effective);
+                }
+            });
+        }
+    }
+
+    private void warn(String key, String effective) {
+        String own = config.clusterSeed().getOrDefault(key, "");
+        LOG.warn(
+                "node={} {}={} has no effect, because the cluster uses {}{}; remove it from the configuration, or apply it with: {}",
+                config.identity().name(),
+                key,
+                own,
+                effective,
+                changeable.contains(key) ? ", and adopts only a new value that all nodes have" : "",
+                Wording.COMMANDS.name(Remedies.changeSetting(key, own)));
+    }
+}
