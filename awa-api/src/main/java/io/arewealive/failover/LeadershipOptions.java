@@ -1,6 +1,5 @@
 package io.arewealive.failover;
 
-import io.arewealive.internal.WorkNames;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -21,7 +20,8 @@ public record LeadershipOptions(int priority, boolean preempt, Optional<String> 
     public LeadershipOptions {
         if (!balancingGroup.map(Failover::isName).orElse(true)) {
             throw new IllegalArgumentException(
-                    "\"" + balancingGroup.get() + "\" is not a valid balancing group: " + WorkNames.RULE);
+                    "\"" + balancingGroup.get()
+                            + "\" is not a valid balancing group: name it like a leadership, with up to 64 letters, digits, '.', '_' and '-'");
         }
     }
 

@@ -26,7 +26,6 @@ import java.util.List;
  */
 public record CheckSettings(List<Path> keys, int group, List<Path> roots, long maxFileBytes) {
 
-    public static final int DEFAULT_GROUP = 200;
     private static final long DEFAULT_MAX_FILE_BYTES = 4L << 30;
     private static final int MAX_KEY_BYTES = 64 << 10;
 
@@ -41,7 +40,7 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
         var values = new SettingValues(config.texts().byKey(), new ConfigProblems());
         return new CheckSettings(
                 values.find(CheckKeys.OPERATORS).orElse(List.of()),
-                values.find(CheckKeys.GROUP).orElse(DEFAULT_GROUP),
+                values.find(CheckKeys.GROUP).orElse(CheckKeys.DEFAULT_GROUP),
                 values.find(CheckKeys.ROOTS).orElse(List.of(Path.of("/"))),
                 values.find(CheckKeys.MAX_FILE).orElse(DEFAULT_MAX_FILE_BYTES));
     }

@@ -1,6 +1,5 @@
 package io.arewealive.core.settings.keys;
 
-import io.arewealive.core.settings.CheckSettings;
 import io.arewealive.core.settings.types.ValueTypes;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,11 +11,12 @@ public final class CheckKeys {
             "awa.exec.keys",
             ValueTypes.listOf(ValueTypes.path("a PEM file")),
             "Public keys (Ed25519) of operators; with awa.exec.mode=signed, this node runs any command that one of them has signed.");
+    public static final int DEFAULT_GROUP = 200;
     public static final KeySpec<Integer> GROUP = KeySpec.of(
                     "awa.checks.gossip-group",
                     ValueTypes.count(1, 1_000),
                     "Number of nodes to which checks are sent directly; these forward them to the others.")
-            .documentedDefault(Integer.toString(CheckSettings.DEFAULT_GROUP));
+            .documentedDefault(Integer.toString(DEFAULT_GROUP));
     public static final KeySpec<List<Path>> ROOTS = KeySpec.of(
                     "awa.checks.roots",
                     ValueTypes.listOf(ValueTypes.path("a directory")),
