@@ -53,7 +53,7 @@ public interface Awa extends Cluster, AutoCloseable {
     }
 
     /**
-     * Returns whether this node started without the data of its cluster, and cannot stand in for another node yet. A readiness probe that waits
+     * Returns whether this node started without the data of its cluster, and cannot replace another node yet. A readiness probe that waits
      * for this keeps a platform from stopping the next node too early. Never blocks.
      *
      * <p>The wait ends when the node has caught up and has become a voter; a node that gets no vote waits 10 s for one. It also ends after five

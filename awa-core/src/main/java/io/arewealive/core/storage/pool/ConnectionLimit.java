@@ -77,7 +77,7 @@ public final class ConnectionLimit {
                 "the database is at its limit of connections (" + refusal + "), so "
                         + (isRefused
                                 ? "the application's pool cannot grow"
-                                : "AWA gives way and borrows from the application's pool"),
+                                : "AWA gives way while it can borrow from the application's pool"),
                 "raise the limit until it allows each pool, one more connection for each instance, and one to spare, or make the pools smaller; until then work may pause while the pool is exhausted");
     }
 

@@ -1,4 +1,4 @@
-/** Who leads, and until when. The rules evaluate a snapshot of records and nodes, and return decisions. They use no I/O, clock or thread. */
+/** Which node is the leader, and until when. The rules evaluate a snapshot of records and nodes, and return decisions. They use no I/O, clock or thread. */
 @NullMarked
 package io.arewealive.core.failover.leadership.rules;
 
