@@ -2,10 +2,10 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.leadership.StoppableListener;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.rules.LocalNode;
 import io.arewealive.core.failover.packages.rules.PackageDecision;
-import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.arewealive.core.failover.packages.records;
 
-import io.arewealive.core.failover.packages.records.Presence.State;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.leadership.rules.LeadershipEnd;
+import io.arewealive.core.failover.packages.records.Presence.State;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeStatus;

@@ -2,10 +2,10 @@ package io.arewealive.core.failover.packages.records;
 
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.failover.leadership.LeadershipStates;
-import io.arewealive.core.failover.packages.records.Presence.State;
 import io.arewealive.core.failover.leadership.rules.Candidate;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
+import io.arewealive.core.failover.packages.records.Presence.State;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.node.NodeId;

@@ -1,12 +1,12 @@
 package io.arewealive.core.failover.packages.rules;
 
 import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.PackageWrites;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.PresenceEvents;
 import io.arewealive.core.failover.packages.rules.PackageStep.Proposal;
-import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;

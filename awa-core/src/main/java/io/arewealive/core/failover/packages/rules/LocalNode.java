@@ -1,10 +1,10 @@
 package io.arewealive.core.failover.packages.rules;
 
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.HostGuard;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.Presence;
-import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

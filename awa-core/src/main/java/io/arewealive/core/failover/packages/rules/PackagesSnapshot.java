@@ -1,6 +1,8 @@
 package io.arewealive.core.failover.packages.rules;
 
 import io.arewealive.core.failover.leadership.LeadershipView;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
@@ -8,8 +10,6 @@ import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.PresenceRecords;
-import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
-import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;

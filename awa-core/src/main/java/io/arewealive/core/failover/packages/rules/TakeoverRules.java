@@ -1,6 +1,8 @@
 package io.arewealive.core.failover.packages.rules;
 
 import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.failover.packages.records.HostGuard;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageView;
@@ -8,8 +10,6 @@ import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.Presence.State;
 import io.arewealive.core.failover.packages.records.PresenceEvents;
 import io.arewealive.core.failover.packages.rules.PackageStep.Proposal;
-import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
-import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
