@@ -231,4 +231,10 @@ public interface Failover {
      * @param stopTimeout applies to the leaderships that have {@linkplain Leadership#setStopTimeout none}; up to one day
      */
     default void finishLeaderTasks(Duration stopTimeout) {}
+
+    /**
+     * For frameworks: declares that the calling thread shuts the application down. If it is that of a job or leader task, it cannot end before the
+     * shutdown, so {@link #finishJobs(Duration)} and {@link #finishLeaderTasks} leave it alone.
+     */
+    default void callerShutsDown() {}
 }

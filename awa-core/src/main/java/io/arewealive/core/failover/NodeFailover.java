@@ -329,6 +329,11 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     }
 
     @Override
+    public void callerShutsDown() {
+        Threads.markAsShuttingDown();
+    }
+
+    @Override
     public void finishLeaderTasks(Duration stopTimeout) {
         leaderships.finishTasks(stopTimeout);
     }

@@ -33,6 +33,7 @@ final class ShutdownWait implements SmartLifecycle {
 
     /** Ends the jobs and leader tasks that were registered in code. Spring does not stop a stopped context again, so this method waits then. */
     void finish(Failover failover, Duration stopTimeout, Duration phase) {
+        failover.callerShutsDown();
         var threads = new SimpleAsyncTaskExecutor("awa-finish-");
         threads.setDaemon(true);
         expect(CompletableFuture.runAsync(() -> failover.finishJobs(stopTimeout, phase), threads));

@@ -164,6 +164,32 @@ class DrainingIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"task", "job"})
+    void workThatClosesItsContextIsNeitherInterruptedNorWaitedFor(String kind) throws Exception {
+        List<String> steps = new CopyOnWriteArrayList<>();
+        try (var applications = new Applications()) {
+            var context = applications.start(
+                    List.of(Tenants.class),
+                    "awa.first=true",
+                    "awa.lease=1m",
+                    "spring.lifecycle.timeout-per-shutdown-phase=10m");
+            Tenants tenants = context.getBean(Tenants.class);
+            Awa node = context.getBean(Awa.class);
+            node.leadership("export").whileLeader(token -> workAndCleanUp(tenants, steps));
+            Applications.awaiting().until(() -> !steps.isEmpty());
+
+            if (kind.equals("task")) {
+                node.leadership("exit").whileLeader(token -> context.close());
+            } else {
+                node.schedule("exit", Schedule.every(Duration.ofSeconds(1)), due -> context.close());
+            }
+
+            assertTrue(tenants.closed.await(1, TimeUnit.MINUTES));
+        }
+        assertEquals(List.of("begun", "cleaned up"), steps);
+    }
+
     static class Poller {
         @LeaderOnly
         void poll(Runnable work) {

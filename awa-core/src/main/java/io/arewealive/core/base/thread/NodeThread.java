@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class NodeThread extends Thread {
 
     private final Threads owner;
+    private volatile boolean isShuttingDown;
     private final AtomicInteger interruptions = new AtomicInteger();
 
     NodeThread(Threads owner, String name, Runnable work) {
@@ -32,5 +33,13 @@ final class NodeThread extends Thread {
 
     int interruptions() {
         return interruptions.get();
+    }
+
+    void markAsShuttingDown() {
+        isShuttingDown = true;
+    }
+
+    boolean isShuttingDown() {
+        return isShuttingDown;
     }
 }

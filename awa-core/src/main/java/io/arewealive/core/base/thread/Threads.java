@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  */
 public final class Threads implements AutoCloseable {
 
+    /** How often a wait asks {@link #isWaitingForShutdown}: a task may call {@code System.exit} in its cleanup. */
+    public static final long SHUTDOWN_POLL_NANOS = Duration.ofMillis(200).toNanos();
+
     private static final long SHOWN_NANOS = Duration.ofMinutes(10).toNanos();
     private static final int MAX_SHOWN = 32;
     private static final int MAX_ATTEMPTS = 10;
@@ -251,12 +254,20 @@ public final class Threads implements AutoCloseable {
         boolean unused = Thread.interrupted();
     }
 
-    /** Returns whether a shutdown would wait for a thread in vain: it is the calling one, or has called {@code System.exit}. */
+    /** Returns whether a shutdown would wait for a thread in vain: it is the calling one, runs the shutdown, or has called {@code System.exit}. */
     public static boolean isWaitingForShutdown(Thread thread) {
         return thread.equals(Thread.currentThread())
+                || (thread instanceof NodeThread own && own.isShuttingDown())
                 || Stream.of(thread.getStackTrace())
                         .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
                                 && frame.getMethodName().equals("exit"));
+    }
+
+    /** Records that the calling thread shuts the application down, if it belongs to a node. */
+    public static void markAsShuttingDown() {
+        if (Thread.currentThread() instanceof NodeThread own) {
+            own.markAsShuttingDown();
+        }
     }
 
     /** Waits a limited time for a thread to end, unless it is the calling thread. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -174,27 +175,24 @@ final class JobThreads {
             Running run = each.getValue();
             Duration timeout = run.task.stopTimeout.orElse(defaultTimeout);
             long untilNanos = startNanos + timeout.plus(INTERRUPTION_MARGIN).toNanos();
-            Thread thread = run.thread;
-            if (thread == null || !Threads.isWaitingForShutdown(thread)) {
-                awaitRemoval(running, each.getKey(), untilNanos);
-            }
+            await(() -> !running.containsKey(each.getKey()) || isWaitingForShutdown(run.thread), untilNanos);
         }
     }
 
     /** Waits until the interrupted runs have ended. */
     synchronized void awaitCleanup(long untilNanos) throws InterruptedException {
-        for (Map.Entry<String, Thread> each : Map.copyOf(interrupted).entrySet()) {
-            if (!Threads.isWaitingForShutdown(each.getValue())) {
-                awaitRemoval(interrupted, each.getKey(), untilNanos);
-            }
+        await(() -> unfinished().isEmpty(), untilNanos);
+    }
+
+    private synchronized void await(BooleanSupplier isOver, long untilNanos) throws InterruptedException {
+        while (untilNanos - threads.nowNanos() > 0 && !isOver.getAsBoolean()) {
+            TimeUnit.NANOSECONDS.timedWait(
+                    this, Math.min(untilNanos - threads.nowNanos(), Threads.SHUTDOWN_POLL_NANOS));
         }
     }
 
-    private synchronized void awaitRemoval(Map<String, ?> runs, String name, long untilNanos)
-            throws InterruptedException {
-        while (runs.containsKey(name) && untilNanos - threads.nowNanos() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, untilNanos - threads.nowNanos());
-        }
+    private static boolean isWaitingForShutdown(@Nullable Thread thread) {
+        return thread != null && Threads.isWaitingForShutdown(thread);
     }
 
     /** Returns the jobs whose runs were interrupted and have not ended, except for one that has caused the shutdown. */

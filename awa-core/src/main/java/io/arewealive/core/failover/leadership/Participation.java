@@ -339,9 +339,9 @@ public final class Participation implements Leadership {
         }
     }
 
-    /** Gives a leadership with a task this stop timeout, unless it has one. Returns whether it has a task. */
+    /** Gives a leadership with a task this stop timeout, unless it has one. Returns whether it has a task that can end before the shutdown. */
     synchronized boolean prepareEndOfTasks(Duration time) {
-        boolean hasTask = tasks().findAny().isPresent();
+        boolean hasTask = tasks().findAny().isPresent() && !isWaitingForShutdown();
         if (hasTask && stopTimeout.isEmpty()) {
             setStopTimeout(time);
         }
@@ -367,7 +367,7 @@ public final class Participation implements Leadership {
     synchronized void awaitEnd() throws InterruptedException {
         long untilNanos = closedNanos + stopTimeout.orElse(Duration.ZERO).toNanos();
         while (!hasEnded() && !isWaitingForShutdown() && untilNanos - nanos.getAsLong() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, untilNanos - nanos.getAsLong());
+            TimeUnit.NANOSECONDS.timedWait(this, Math.min(untilNanos - nanos.getAsLong(), Threads.SHUTDOWN_POLL_NANOS));
         }
     }
 
