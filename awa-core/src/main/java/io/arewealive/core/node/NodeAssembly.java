@@ -81,6 +81,7 @@ import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.core.storage.log.LogStats;
 import io.arewealive.core.storage.pool.ConnectionLimit;
+import io.arewealive.core.storage.pool.Dependence;
 import io.arewealive.log.LogDisk;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
@@ -142,7 +143,7 @@ final class NodeAssembly {
     private Optional<KnownNodesWriter> knownNodesWriter = Optional.empty();
     private volatile Runnable onSnapshot = () -> {};
     private volatile boolean needsDatabase = true;
-    private volatile boolean hasLeases;
+    private volatile Supplier<Dependence> dependence = () -> Dependence.NONE;
 
     /** How far the clock of this node was behind that of the cluster when it began to stop. */
     private volatile long clockLagMillis;
@@ -252,8 +253,8 @@ final class NodeAssembly {
     private Opened open() {
         var keySource = new KeySource(config, wallClock);
         keys = keySource.openFile();
-        var storage =
-                closeSequence.add(new Storage(config, plan, wallClock, threads, () -> needsDatabase, () -> hasLeases));
+        var storage = closeSequence.add(
+                new Storage(config, plan, wallClock, threads, () -> needsDatabase, () -> dependence.get()));
         if (config.place().directory().map(DataDirectory::isNew).orElse(true)) {
             HeapCheck.ofProcess().requireRoomFor(config, wording);
         }
@@ -408,6 +409,10 @@ final class NodeAssembly {
         var resources = new Controllers.Resources(
                 exec, events, requests, statusAssembler::status, data.path(), calls.startup(), new LeaseTimes(config));
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
+        dependence = () -> DatabaseDependence.of(
+                snapshots.latest(),
+                config.start().discovery().quorum(),
+                controllers.failover().hasWork());
         var limit = new ConnectionLimit(threads, opened.storage().connections().toList(), requests);
         statusAssembler.setLocalProblems(() -> Stream.of(
                         controllers.problems().stream(), opened.storage().problems(), limit.problem().stream())
@@ -665,7 +670,6 @@ final class NodeAssembly {
         calls.startup().published(snapshot);
         needsDatabase = !snapshot.status().quorum()
                 || snapshot.status().voters().contains(snapshot.status().viewer());
-        hasLeases = snapshot.keys().view().totals().leases() > 0;
         updateKeyExpiry();
         knownNodesWriter.ifPresent(each -> each.update(snapshot));
         tieBreakerLog.update(snapshot.status());

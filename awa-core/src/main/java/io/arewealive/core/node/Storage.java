@@ -11,6 +11,7 @@ import io.arewealive.core.storage.database.TableStore;
 import io.arewealive.core.storage.database.TableStores;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.log.DataDirectory;
+import io.arewealive.core.storage.pool.Dependence;
 import io.arewealive.core.storage.pool.HostConnections;
 import io.arewealive.core.storage.tiebreaker.TieBreaker;
 import io.arewealive.core.storage.tiebreaker.TieBreakers;
@@ -34,17 +35,14 @@ final class Storage implements AutoCloseable {
     private final Optional<HostConnections> tieBreakerConnections;
     private final Optional<DiscoveryTable> discoveryTable;
 
-    /**
-     * @param needsDatabase whether the quorum may depend on a request of this node
-     * @param hasLeases whether work would be lost without the database
-     */
+    /** @param needsDatabase whether the quorum may depend on a request of this node */
     Storage(
             AwaConfig config,
             AwaProvider.Plan plan,
             InstantSource wallClock,
             Threads threads,
             BooleanSupplier needsDatabase,
-            BooleanSupplier hasLeases) {
+            Supplier<Dependence> dependence) {
         this.config = config;
         this.plan = plan;
         this.wallClock = wallClock;
@@ -53,7 +51,7 @@ final class Storage implements AutoCloseable {
                 threads,
                 source,
                 new HostConnections.Options(
-                        allowsOwn, HostConnections.LIFETIME, subject, needsDatabase, hasLeases, config::masked));
+                        allowsOwn, HostConnections.LIFETIME, subject, needsDatabase, dependence, config::masked));
         DiscoverySettings settings = config.start().discovery();
         Optional<DataSource> discovery = plan.dataSource("awa.discovery").filter(unused -> settings.database());
         Optional<DataSource> tieBreaker = config.setting("awa.tie-breaker")

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.arewealive.Awa;
+import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -21,6 +22,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -136,8 +138,10 @@ class BusyPoolIT {
                 "CREATE SCHEMA shop AUTHORIZATION shop");
         HikariDataSource first = application.pool(3);
         first.setUsername("shop");
-        Awa former = application.start(instance("a").database(first));
-        write(former, "alone");
+        Awa former = application.start(instance("a").database(first).set("awa.lease", "1m"));
+        Leadership leadership = former.leadership("import");
+        long token =
+                awaiting().until(leadership::token, OptionalLong::isPresent).orElseThrow();
         awaiting().until(() -> application.count("pg_stat_activity WHERE usename = 'shop'") == 4);
 
         HikariDataSource second = application.pool(3);
@@ -150,6 +154,7 @@ class BusyPoolIT {
                 awaitProblem(former, ProblemCode.CONNECTION_LIMIT).severity());
         application.awaitWarning("AWA gives way");
         write(former, "borrowing");
+        assertEquals(OptionalLong.of(token), leadership.token());
     }
 
     @Test

@@ -93,7 +93,7 @@ public final class LimitedConnection implements AutoCloseable {
     /** Prepares a statement with a time limit. */
     public PreparedStatement prepare(String sql) throws SQLException {
         if (isAbandoned) {
-            throw new SQLTimeoutException("the request was abandoned");
+            throw new SQLTimeoutException("the request was abandoned", QUERY_CANCELED);
         }
         PreparedStatement statement = jdbc().prepareStatement(sql);
         if (queryTimeout.isEmpty()) {

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 
@@ -51,7 +52,6 @@ public final class HostConnections implements Connections, AutoCloseable {
      *
      * @param subject the subject of problems
      * @param isNeeded whether the quorum may depend on the next request. Other nodes borrow unless the pool is exhausted
-     * @param hasLeases whether work would be lost without the database
      * @param masking removes secrets from a message
      */
     public record Options(
@@ -59,7 +59,7 @@ public final class HostConnections implements Connections, AutoCloseable {
             Duration lifetime,
             String subject,
             BooleanSupplier isNeeded,
-            BooleanSupplier hasLeases,
+            Supplier<Dependence> dependence,
             UnaryOperator<String> masking) {}
 
     private record Derived(HikariPool pool, OwnConnection own) {}
@@ -110,7 +110,7 @@ public final class HostConnections implements Connections, AutoCloseable {
 
     /** Has the connection beside the pool closed if the database is at its limit, and this node can borrow instead. Does not block. */
     public void testLimit() {
-        derived.ifPresent(each -> each.own().renewEarly());
+        derived.ifPresent(each -> each.own().testLimit());
     }
 
     /** @param isLate whether the pool has already kept this request waiting */
@@ -229,7 +229,7 @@ public final class HostConnections implements Connections, AutoCloseable {
 
     private OwnConnection ownConnectionBeside(HikariPool pool) {
         var login = new PoolLogin(pool, threads::nowNanos);
-        return new OwnConnection(threads, () -> open(pool, login), pool, options.hasLeases(), options.lifetime());
+        return new OwnConnection(threads, () -> open(pool, login), pool, options.dependence(), options.lifetime());
     }
 
     private LimitedConnection open(HikariPool pool, PoolLogin login) throws SQLException {

@@ -14,6 +14,10 @@ enum LoginFailure {
     OTHER;
 
     private static final Set<String> UNREACHABLE_STATES = Set.of("08000", "08001", "08006", "08S01", "57P03");
+
+    /** Wrong credentials; and in PostgreSQL a missing right, a missing database, and one that allows no connections. */
+    private static final Set<String> DENIAL_STATES = Set.of("28", "42501", "3D000", "55000");
+
     private static final String LIMIT_STATE = "53300";
 
     /** The limits of MySQL and MariaDB have no SQL state of their own. */
@@ -27,6 +31,6 @@ enum LoginFailure {
         if (UNREACHABLE_STATES.contains(state)) {
             return UNREACHABLE;
         }
-        return state.startsWith("28") ? AUTHORIZATION : OTHER;
+        return DENIAL_STATES.stream().anyMatch(state::startsWith) ? AUTHORIZATION : OTHER;
     }
 }

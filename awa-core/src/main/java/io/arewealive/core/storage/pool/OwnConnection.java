@@ -9,14 +9,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * One connection outside of the application's pool. The thread {@code awa-connection} opens and renews it, so that no request waits for a
  * slow login, and ends together with it when it is no longer demanded. Thread-safe.
  *
  * <p>A renewal opens the new connection beside the former one, and so shows whether the database has one to spare. If not, this may be the
- * connection that an application needs, and it is closed as soon as requests can do without it. Until a renewal succeeds again, it is kept only
- * while the pool has none to lend.
+ * connection that an application needs, and it is closed if {@link #mayGiveWay} allows that. Until a renewal succeeds again, it is opened only
+ * when the pool has none to lend.
  */
 final class OwnConnection implements AutoCloseable {
     private static final long MAX_WAIT_NANOS = LoginLimits.RESPONSE_TIMEOUT.toNanos();
@@ -34,7 +35,7 @@ final class OwnConnection implements AutoCloseable {
     private final Threads threads;
     private final Logins logins;
     private final HikariPool pool;
-    private final BooleanSupplier hasLeases;
+    private final Supplier<Dependence> dependence;
     private final Duration lifetime;
 
     // guarded by this
@@ -47,6 +48,11 @@ final class OwnConnection implements AutoCloseable {
     private boolean isClosed;
     private boolean hasConnected;
     private boolean hasGivenWay;
+    private boolean isTesting;
+
+    /** Whether the pool of an instance has lacked a connection at the present limit. */
+    private boolean isContended;
+
     private long attemptNanos;
 
     /** The refusal that has shown that the database has no connection to spare. */
@@ -61,20 +67,19 @@ final class OwnConnection implements AutoCloseable {
         LimitedConnection open() throws SQLException;
     }
 
-    /** @param hasLeases whether work would be lost without the database */
-    OwnConnection(Threads threads, Opener opener, HikariPool pool, BooleanSupplier hasLeases, Duration lifetime) {
+    OwnConnection(Threads threads, Opener opener, HikariPool pool, Supplier<Dependence> dependence, Duration lifetime) {
         this.threads = threads;
         this.logins = new Logins(threads, opener);
         this.pool = pool;
-        this.hasLeases = hasLeases;
+        this.dependence = dependence;
         this.lifetime = lifetime;
     }
 
     /** Has the connection opened, or renewed once more. */
     synchronized void demand() {
         isDemanded = true;
-        if ((limit.isPresent() || pool.needsToGrow()) && mayGiveWay()) {
-            renewEarly();
+        if (pool.needsToGrow() && mayGiveWay()) {
+            testLimit();
         }
         if (thread.filter(Thread::isAlive).isEmpty() && !isClosed) {
             var started = threads.single("awa-connection-" + threads.node(), this::keepOpen);
@@ -96,9 +101,10 @@ final class OwnConnection implements AutoCloseable {
         }
     }
 
-    /** Finds out whether the database has a connection to spare. */
-    synchronized void renewEarly() {
+    /** Finds out whether the database has a connection to spare, because the pool of an instance lacks one. */
+    synchronized void testLimit() {
         if (current.isPresent() && mayAttempt()) {
+            isTesting = true;
             beginOpening();
         }
     }
@@ -113,9 +119,15 @@ final class OwnConnection implements AutoCloseable {
         notifyAll();
     }
 
-    /** Without a lease at stake, an application that waits for its pool to grow comes first even if requests then have to wait. */
-    private boolean mayGiveWay() {
-        return pool.hasIdleConnection() || (pool.needsToGrow() && !hasLeases.getAsBoolean());
+    /**
+     * Any client of the database can take a connection that was given up. If work depends on it, it is therefore given up only for an instance
+     * that is known to lack one. An application that waits for its own pool to grow comes first unless a lease is at stake.
+     */
+    private synchronized boolean mayGiveWay() {
+        if (pool.hasIdleConnection()) {
+            return isContended || dependence.get() == Dependence.NONE;
+        }
+        return pool.needsToGrow() && dependence.get() != Dependence.LEASES;
     }
 
     /**
@@ -169,9 +181,9 @@ final class OwnConnection implements AutoCloseable {
         }
     }
 
-    /** Returns the refusal that has shown that the database is at its limit of connections. */
+    /** Returns the refusal that has shown that the database is at its limit of connections, if that has an effect. */
     synchronized Optional<SQLException> limit() {
-        return limit;
+        return limit.filter(any -> isContended || current.isEmpty() || dependence.get() == Dependence.NONE);
     }
 
     /** Returns why there is no connection. */
@@ -198,7 +210,7 @@ final class OwnConnection implements AutoCloseable {
     private Duration open() {
         try {
             opened(logins.open()).ifPresent(LimitedConnection::discard);
-            return limit().isPresent() && pool.hasIdleConnection() ? Duration.ZERO : lifetime;
+            return isOnTrial() ? Duration.ZERO : lifetime;
         } catch (SQLException cause) {
             LoginFailure kind = LoginFailure.of(cause);
             boolean isAtLimit = kind == LoginFailure.LIMIT || (kind == LoginFailure.OTHER && pool.needsToGrow());
@@ -210,11 +222,16 @@ final class OwnConnection implements AutoCloseable {
         }
     }
 
+    /** Returns whether a connection that was opened at the limit needs a successful renewal to stay open. */
+    private synchronized boolean isOnTrial() {
+        return limit.isPresent() && mayGiveWay();
+    }
+
     /** Keeps the former connection, and returns the time until the next attempt. */
     private synchronized Duration failed(SQLException cause, boolean isOutage) {
         OptionalLong since = outageSinceNanos;
         endAttempt(Optional.of(cause));
-        limit = Optional.empty();
+        forgetLimit();
         if (current.isPresent()) {
             return lifetime;
         }
@@ -229,6 +246,7 @@ final class OwnConnection implements AutoCloseable {
 
     /** Returns the connection to close. */
     private synchronized Optional<LimitedConnection> refusedAtLimit(SQLException cause) {
+        isContended |= isTesting;
         endAttempt(Optional.of(cause));
         limit = Optional.of(cause);
         hasGivenWay = current.isPresent() && mayGiveWay();
@@ -240,9 +258,14 @@ final class OwnConnection implements AutoCloseable {
         endAttempt(Optional.empty());
         hasConnected = true;
         if (current.isPresent()) {
-            limit = Optional.empty();
+            forgetLimit();
         }
         return isClosed ? Optional.of(next) : replace(Optional.of(next));
+    }
+
+    private synchronized void forgetLimit() {
+        limit = Optional.empty();
+        isContended = false;
     }
 
     private synchronized void endAttempt(Optional<SQLException> cause) {
@@ -250,6 +273,7 @@ final class OwnConnection implements AutoCloseable {
         attemptNanos = threads.nowNanos();
         outageSinceNanos = OptionalLong.empty();
         hasGivenWay = false;
+        isTesting = false;
         isOpening = false;
         notifyAll();
     }
@@ -270,7 +294,7 @@ final class OwnConnection implements AutoCloseable {
                 return true;
             }
             thread = Optional.empty();
-            limit = Optional.empty();
+            forgetLimit();
             unneeded = replace(Optional.empty());
         }
         unneeded.ifPresent(LimitedConnection::discard);

@@ -1,6 +1,7 @@
 package io.arewealive.core.storage.pool;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.storage.database.LimitedConnection;
+import io.arewealive.core.storage.database.TableQuery;
 import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.Processes;
 import io.arewealive.testkit.StartedDatabase;
@@ -40,6 +43,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -57,7 +61,7 @@ class HostConnectionsIT {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final HikariDataSource pool = pool();
     private volatile boolean isNeeded = true;
-    private volatile boolean hasLeases;
+    private volatile Dependence dependence = Dependence.NONE;
 
     @BeforeEach
     void createUser() throws SQLException {
@@ -164,11 +168,14 @@ class HostConnectionsIT {
     @Test
     void givesWayAtTheLimitOnlyWhileItCanBorrow() throws SQLException {
         administer("ALTER USER " + user + " CONNECTION LIMIT 2");
-        hasLeases = true;
+        dependence = Dependence.LEASES;
         Connection held = exhaust(pool);
-        var connections = connections(pool, Duration.ofSeconds(1));
+        var connections = connections(pool, Duration.ofSeconds(3));
         String own = query(connections, PID);
-        await(() -> query(connections, PID).equals(own) && connections.limit().isPresent());
+        await(() -> {
+            connections.testLimit();
+            return query(connections, PID).equals(own) && connections.limit().isPresent();
+        });
         assertEquals(own, query(connections, PID));
 
         held.close();
@@ -182,23 +189,57 @@ class HostConnectionsIT {
         await(() -> !query(connections, PID).isEmpty() && connections.limit().isEmpty());
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"WORK", "LEASES"})
+    void keepsAConnectionThatWorkDependsOnWhileNoInstanceLacksOne(Dependence level) throws SQLException {
+        administer("ALTER USER " + user + " CONNECTION LIMIT 2");
+        dependence = level;
+        var logins = new AtomicInteger();
+        pool.setCredentialsProvider(() -> {
+            logins.incrementAndGet();
+            return Credentials.of(user, "");
+        });
+        Connection held = exhaust(pool);
+        var connections = connections(pool, Duration.ofSeconds(1));
+        String own = query(connections, PID);
+        held.close();
+        int before = logins.get();
+
+        await(() -> query(connections, PID).equals(own) && logins.get() > before + 2);
+
+        assertEquals(own, query(connections, PID));
+        assertTrue(connections.limit().isEmpty());
+    }
+
+    @Test
+    void abandonedRequestIsNoSignOfAMissingTable() throws SQLException {
+        try (var connection = new LimitedConnection(pool.getConnection())) {
+            connection.abandon();
+
+            assertFalse(TableQuery.mayBeMissing(assertThrows(SQLException.class, () -> connection.prepare(PID))));
+        }
+    }
+
     @Test
     void keepsItsConnectionForLeasesWhilePoolAndDatabaseAreFull() throws SQLException {
         administer("ALTER USER " + user + " CONNECTION LIMIT 2");
-        hasLeases = true;
+        dependence = Dependence.LEASES;
         pool.setMaximumPoolSize(2);
         pool.setMinimumIdle(0);
         pool.setConnectionTimeout(LONG.toMillis());
         exhaust(pool);
-        var connections = connections(pool, Duration.ofSeconds(1));
+        var connections = connections(pool, LONG);
         String own = query(connections, PID);
         var second = new FutureTask<>(() -> pool.getConnection());
         threads.single("application", second).start();
         opened.push(() -> second.cancel(true));
 
-        await(() -> query(connections, PID).equals(own)
-                && connections.limit().isPresent()
-                && connections.poolLacksConnections());
+        await(() -> {
+            connections.testLimit();
+            return query(connections, PID).equals(own)
+                    && connections.limit().isPresent()
+                    && connections.poolLacksConnections();
+        });
 
         assertEquals(own, query(connections, PID));
     }
@@ -448,7 +489,7 @@ class HostConnectionsIT {
                 threads,
                 source,
                 new HostConnections.Options(
-                        true, lifetime, "discovery", () -> isNeeded, () -> hasLeases, text -> text));
+                        true, lifetime, "discovery", () -> isNeeded, () -> dependence, text -> text));
         opened.push(connections);
         return connections;
     }
