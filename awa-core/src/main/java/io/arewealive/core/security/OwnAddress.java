@@ -85,6 +85,9 @@ public record OwnAddress(String text, String why) {
         try {
             for (InetAddress address : InetAddress.getAllByName(host)) {
                 boolean named = !host.equals(plain(address));
+                if (host.equalsIgnoreCase("localhost") && address.isLoopbackAddress()) {
+                    return Optional.of(plain(address)); // unlike the name of this machine, it means loopback everywhere
+                }
                 if (NetworkInterface.getByInetAddress(address) != null && !(named && address.isLoopbackAddress())) {
                     return Optional.of(plain(address));
                 }

@@ -48,6 +48,22 @@ class OriginalSystemsIT {
     }
 
     @Test
+    void initNamesTheFileOfAnInvalidValueAndKeepsLocalhostOnLoopback() throws Exception {
+        try (Box box = new Box(home, "db-1")) {
+            Path file = box.directory().resolve("cluster_info.json");
+            Files.writeString(file, "{\"my_name\": \"Web Server 1\", \"my_host\": \"localhost\"}");
+            Box.Result refused = box.awa("init");
+            assertTrue(refused.code() == 64 && refused.err().contains("cluster_info.json"), refused::toString);
+
+            Box.Result made = done(box.awa("init", "--name", "web-1"));
+
+            assertTrue(made.out().contains("(as specified)"), made::toString);
+            assertTrue(
+                    Files.readString(box.directory().resolve("node.properties")).contains("awa.bind=127.0.0.1\n"));
+        }
+    }
+
+    @Test
     void commandsAcceptTheirSpellingAndNameTheOtherIntention() throws Exception {
         try (Boxes cluster = Boxes.of(home, 3, box -> {
             Agent.prepare(box.withoutDatabase());
@@ -64,6 +80,8 @@ class OriginalSystemsIT {
             done(box.awa("package", "init", home.resolve("packages/web").toString()));
             Box.Result stopped = done(box.awa("package", "stop", "web"));
             assertTrue(stopped.err().contains("awa package move web NODE --once"), stopped::toString);
+            Box.Result moved = done(box.awa("package", "move", "web", "db-2", "--once"));
+            assertTrue(moved.err().contains("awa package unbind web"), moved::toString);
 
             Box.Result removed = done(box.awa("member", "remove", "db-3"));
             assertTrue(removed.err().contains("awa node delete db-3"), removed::toString);

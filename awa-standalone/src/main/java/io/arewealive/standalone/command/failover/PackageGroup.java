@@ -211,7 +211,7 @@ public final class PackageGroup extends Group {
         protected void done(Server server, Outcome.Done done) {
             super.done(server, done);
             shell().say("awa: " + name() + " is halted on all nodes until: awa package run " + name()
-                    + ". To hand a running package to another node instead, use: awa package move " + name()
+                    + ". To hand it to another node instead, run that, and then: awa package move " + name()
                     + " NODE --once");
         }
     }
@@ -274,7 +274,14 @@ public final class PackageGroup extends Group {
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
             Outcome outcome = super.edit(server, id, timeout);
-            if (!outcome.isDone() || !KnownPackages.desiredState(server, name()).run()) {
+            if (!outcome.isDone()) {
+                return outcome;
+            }
+            if (!KnownPackages.desiredState(server, name()).run()) {
+                if (once) {
+                    shell().say("awa: " + name() + " is halted, so it stays bound to " + node
+                            + "; when it has started there, run: awa package unbind " + name());
+                }
                 return outcome;
             }
             String target = KnownPackages.requireNode(server, node);

@@ -198,11 +198,19 @@ final class RunningServer {
                 + ", data in " + dataDescription() + ", process "
                 + ProcessHandle.current().pid());
         if (isUnreachable) {
-            stderr.say("awa: other hosts cannot reach it at " + address(host, port) + ". "
-                    + (setting("awa.security.keystore").isEmpty()
-                            ? "To allow that, run \"awa init\" here, and restart it. On each other host, run the \"awa join\" command that \"awa join-token create\" then prints here"
-                            : "To allow that, set awa.bind to an address of this machine"));
+            stderr.say("awa: other hosts cannot reach it at " + address(host, port) + ". To allow that, "
+                    + stepsToOtherHosts());
         }
+    }
+
+    /** {@code awa init} on a joining server would create the keys of another cluster. */
+    private String stepsToOtherHosts() {
+        if (!setting("awa.security.keystore").isEmpty()) {
+            return "set awa.bind to an address of this machine";
+        }
+        return setting("awa.join").isEmpty()
+                ? "run \"awa init\" here, and restart it. On each other host, run the \"awa join\" command that \"awa join-token create\" then prints here"
+                : "run \"awa init\" on the first server, and restart that. Here, run the \"awa join\" command that \"awa join-token create\" then prints there";
     }
 
     /** Shows the operator at the terminal which cluster this server has joined. */

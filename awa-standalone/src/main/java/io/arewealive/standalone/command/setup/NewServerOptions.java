@@ -1,6 +1,7 @@
 package io.arewealive.standalone.command.setup;
 
 import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.security.InitException;
 import io.arewealive.core.security.InitRequest;
 import io.arewealive.core.settings.sources.ClusterInfo;
 import io.arewealive.core.settings.sources.Sources;
@@ -77,6 +78,26 @@ final class NewServerOptions {
         Path files = shell.sources().get().workingDirectory().resolve(directory(shell));
         Map<String, String> known =
                 renew || Files.exists(files.resolve("node.properties")) ? Map.of() : ClusterInfo.settingsIn(files);
+        try {
+            return request(shell, known, from, renew, cluster, join);
+        } catch (InitException e) {
+            InitRequest unused =
+                    request(shell, Map.of(), from, renew, cluster, join); // throws if an option is the cause
+            throw new CommandFailed(
+                    e.exitCode(),
+                    ClusterInfo.FILE
+                            + " provides the defaults of --name, --host and --port; correct it, or specify the option: "
+                            + e.getMessage());
+        }
+    }
+
+    private InitRequest request(
+            Shell shell,
+            Map<String, String> known,
+            Optional<Path> from,
+            boolean renew,
+            Optional<String> cluster,
+            Optional<String> join) {
         return new InitRequest(
                 directory(shell),
                 from,
