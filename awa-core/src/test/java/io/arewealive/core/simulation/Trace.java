@@ -83,6 +83,8 @@ final class Trace {
             content = List.of(publish.snapshot().status(), publish.snapshot().log());
         } else if (effect instanceof Effect.SaveSnapshot save) {
             content = save.meta();
+        } else if (effect instanceof Effect.EncodeSnapshot encode) {
+            content = encode.meta(); // the text of its data contains an address of this JVM
         } else if (effect instanceof Effect.Persist persist) {
             persist.work().entries().forEach(entry -> digest += entry.payload().hashCode());
         } else if (effect instanceof Effect.PublishEvent published && published.event().stream() == EventStream.LOCAL) {
