@@ -9,8 +9,10 @@ open module io.arewealive.core {
     requires org.jgroups;
     requires org.slf4j;
     requires org.eclipse.parsson;
+    requires static jakarta.mail;
     requires static jakarta.persistence;
     requires static org.apache.commons.configuration2;
+    requires static org.eclipse.angus.mail;
     requires static org.eclipse.persistence.jpa;
     requires static org.hsqldb;
     requires static org.jspecify;

@@ -1,8 +1,6 @@
 package io.arewealive.core.failover.hook;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.arewealive.core.base.values.UrlHost;
+import io.arewealive.core.senders.Webhook;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.DriverProvider;
 import io.arewealive.failover.Takeover;
@@ -11,8 +9,6 @@ import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
 
 /**
  * Reports the leader to a web server, as JSON by POST: {@code leadership}, {@code node}, {@code leads}, {@code token}, {@code since},
@@ -20,12 +16,10 @@ import java.net.URI;
  */
 public final class WebhookDriver implements Driver {
 
-    private static final int TIMEOUT_MILLIS = 4_000;
+    private final Webhook webhook;
 
-    private final URI url;
-
-    private WebhookDriver(URI url) {
-        this.url = url;
+    private WebhookDriver(Webhook webhook) {
+        this.webhook = webhook;
     }
 
     /** Creates drivers of the kind {@code webhook}. */
@@ -37,11 +31,7 @@ public final class WebhookDriver implements Driver {
 
         @Override
         public Driver create(PartSettings settings) {
-            URI url = URI.create(settings.require("url"));
-            if (!url.getScheme().matches("https?")) {
-                throw new IllegalArgumentException("its url must begin with http:// or https://");
-            }
-            return new WebhookDriver(url);
+            return new WebhookDriver(Webhook.of(settings));
         }
     }
 
@@ -73,7 +63,7 @@ public final class WebhookDriver implements Driver {
                 .add("token", takeover.token())
                 .add("since", takeover.since().toString());
         takeover.before().ifPresentOrElse(before -> body.add("before", before), () -> body.addNull("before"));
-        post(body.add("why", why).build().toString());
+        webhook.post(body.add("why", why).build().toString());
     }
 
     private static String text(Takeover takeover, boolean leads) {
@@ -83,27 +73,5 @@ public final class WebhookDriver implements Driver {
                                 .map(before -> " (before: " + before + ")")
                                 .orElse("")
                 : takeover.node() + " is no longer the leader of " + takeover.leadership();
-    }
-
-    private void post(String body) throws IOException {
-        var connection = (HttpURLConnection) url.toURL().openConnection();
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        connection.setRequestMethod("POST");
-        connection.setRequestProperty("Content-Type", "application/json");
-        connection.setRequestProperty("Connection", "close"); // otherwise a thread waits for the next request
-        connection.setInstanceFollowRedirects(false);
-        connection.setDoOutput(true);
-        try {
-            try (var out = connection.getOutputStream()) {
-                out.write(body.getBytes(UTF_8));
-            }
-            int status = connection.getResponseCode();
-            if (status / 100 != 2) {
-                throw new IOException(UrlHost.of(url).map(UrlHost::name).orElse("the server") + " answered " + status);
-            }
-        } finally {
-            connection.disconnect();
-        }
     }
 }

@@ -1,0 +1,149 @@
+package io.arewealive.core.senders;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.arewealive.part.PartSettings;
+import jakarta.mail.Address;
+import jakarta.mail.Message.RecipientType;
+import jakarta.mail.MessagingException;
+import jakarta.mail.SendFailedException;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+
+/** Sends emails to fixed recipients. Needs the optional dependency Angus Mail. Thread-safe. */
+public final class Mailer {
+    private static final int PERMANENT_FAILURE = 500;
+
+    private final MailServer server;
+    private final Address from;
+    private final List<Address> to;
+
+    /** The last email if only some recipients have received it. */
+    private Optional<PartialDelivery> partial = Optional.empty();
+
+    /**
+     * An email that not all recipients have received.
+     *
+     * @param left the recipients that may still receive it
+     * @param refusals the server's responses for recipients that it rejected permanently
+     */
+    private record PartialDelivery(String id, List<Address> left, List<String> refusals) {}
+
+    /**
+     * The server has rejected some recipients, and accepted the email for the others.
+     *
+     * @param isFinal whether at least one recipient has the email, and a repetition would reach no further one
+     */
+    public record Rejection(String message, boolean isFinal) {}
+
+    /**
+     * Reads the settings of the server, and {@code from}.
+     *
+     * @throws IllegalArgumentException if a setting or an address is missing or invalid
+     */
+    public Mailer(PartSettings settings, List<String> recipients, InstantSource clock) {
+        this.server = MailServer.of(settings, clock);
+        this.from = address(settings.require("from"));
+        this.to = recipients.stream().map(Mailer::address).toList();
+    }
+
+    private static Address address(String text) {
+        try {
+            return new InternetAddress(text, true);
+        } catch (AddressException e) {
+            throw new IllegalArgumentException("\"" + text + "\" is not a valid email address: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the time limit for each response of the server. */
+    public Duration timeout() {
+        return server.timeout();
+    }
+
+    /** Sends an email. If it is the previous one again, only the recipients get it that may still accept it. */
+    public synchronized Optional<Rejection> send(Mail mail) throws MessagingException {
+        PartialDelivery before = partial.filter(each -> each.id().equals(mail.id()))
+                .orElseGet(() -> new PartialDelivery(mail.id(), to, List.of()));
+        List<String> permanent = new ArrayList<>(before.refusals());
+        List<String> temporary = new ArrayList<>();
+        List<Address> left = new ArrayList<>();
+        for (SMTPAddressFailedException refusal : transfer(mail, before.left())) {
+            String text = refusal.getAddress() + ": " + messageOf(refusal);
+            if (refusal.getReturnCode() < PERMANENT_FAILURE) {
+                temporary.add(text);
+                left.add(refusal.getAddress());
+            } else {
+                permanent.add(text);
+            }
+        }
+        if (permanent.isEmpty() && temporary.isEmpty()) {
+            partial = Optional.empty();
+            return Optional.empty();
+        }
+        boolean isReceived = permanent.size() + left.size() < to.size();
+        partial = Optional.of(new PartialDelivery(mail.id(), left, permanent)).filter(any -> isReceived);
+        String all = Stream.concat(permanent.stream(), temporary.stream()).collect(Collectors.joining("; "));
+        return Optional.of(new Rejection("the mail server rejected " + all, isReceived && left.isEmpty()));
+    }
+
+    /** Returns the refusals of single recipients. */
+    private List<SMTPAddressFailedException> transfer(Mail mail, List<Address> recipients) throws MessagingException {
+        try {
+            if (!recipients.isEmpty()) {
+                server.send(message(mail), recipients);
+            }
+            return List.of();
+        } catch (SendFailedException e) {
+            List<SMTPAddressFailedException> refused = chain(e).filter(SMTPAddressFailedException.class::isInstance)
+                    .map(SMTPAddressFailedException.class::cast)
+                    .toList();
+            if (refused.isEmpty()) {
+                // The message of the exception itself is only "Invalid Addresses".
+                throw new MessagingException(
+                        chain(e).map(Mailer::messageOf).distinct().collect(Collectors.joining(": ")), e);
+            }
+            return refused;
+        }
+    }
+
+    private static String messageOf(Exception failure) {
+        return String.valueOf(failure.getMessage()).strip();
+    }
+
+    private static Stream<Exception> chain(MessagingException failure) {
+        return Stream.iterate(
+                (Exception) failure,
+                Objects::nonNull,
+                each -> each instanceof MessagingException more ? more.getNextException() : null);
+    }
+
+    private MimeMessage message(Mail mail) throws MessagingException {
+        var message = new MimeMessage(server.session()) {
+            @Override
+            protected void updateMessageID() throws MessagingException {
+                setHeader("Message-ID", mail.id());
+            }
+        };
+        message.setFrom(from);
+        message.setRecipients(RecipientType.TO, to.toArray(Address[]::new));
+        message.setSentDate(Date.from(mail.date()));
+        message.setHeader("Auto-Submitted", "auto-generated"); // suppresses automatic replies
+        if (mail.inReplyTo().isPresent()) {
+            message.setHeader("In-Reply-To", mail.inReplyTo().get());
+        }
+        message.setSubject(mail.subject(), UTF_8.name());
+        message.setText(mail.text(), UTF_8.name());
+        return message;
+    }
+}
