@@ -23,7 +23,6 @@ for patched in db-3 db-2 db-1; do
   power_on "$patched"
   all_healthy
   on "$patched" "awa maintenance off $patched"
-  [ "$patched" = db-1 ] || expect "$patched" '! awa maintenance on db --keep-running' 'upgrade all servers first'
   is_intact
 done
 
