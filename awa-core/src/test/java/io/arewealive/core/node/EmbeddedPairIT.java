@@ -8,6 +8,8 @@ import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
 import io.arewealive.command.Outcome;
 import io.arewealive.kv.KvValue;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
 import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -100,7 +102,12 @@ class EmbeddedPairIT {
                 .atMost(LONGEST)
                 .untilAsserted(() -> {
                     assertEquals(2, instance.status().voters().size());
-                    assertEquals(List.of(), instance.status().problems());
+                    assertEquals(
+                            List.of(),
+                            instance.status().problems().stream()
+                                    .filter(each -> each.code() != ProblemCode.POOL_EXHAUSTED
+                                            || each.severity() != Severity.INFO)
+                                    .toList());
                 });
     }
 

@@ -3,11 +3,15 @@ package io.arewealive.core.storage.pool;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /** Reports that AWA waits for the application's pool, which the state machine cannot tell from a database that is down. Thread-safe. */
@@ -16,6 +20,11 @@ final class PoolWaits {
 
     /** Slightly less than what pauses leader tasks with the default profile. */
     private static final long SLOW_NANOS = Duration.ofMillis(750).toNanos();
+
+    /** A wait of this length is a warning, and so are {@link #MIN_REPEATED} slow ones while the first is shown. */
+    private static final long LONG_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final int MIN_REPEATED = 3;
 
     /** Long enough for two polls of a console. */
     private static final long SHOWN_NANOS = Duration.ofMinutes(2).toNanos();
@@ -27,6 +36,8 @@ final class PoolWaits {
     // guarded by this
     private final List<Wait> waits = new ArrayList<>();
     private Optional<Wait> lastSlow = Optional.empty();
+    private final Deque<Long> slowEndsNanos = new ArrayDeque<>();
+    private OptionalLong warningNanos = OptionalLong.empty();
     private long nextLogNanos;
     private boolean hasTried;
 
@@ -67,7 +78,14 @@ final class PoolWaits {
                 : wait.problem().get();
         if (problem.isPresent()) {
             lastSlow = Optional.of(new Wait(now, () -> problem));
-            if (now - nextLogNanos >= 0) {
+            slowEndsNanos.add(now);
+            while (slowEndsNanos.size() > MIN_REPEATED || now - slowEndsNanos.getFirst() >= SHOWN_NANOS) {
+                slowEndsNanos.remove();
+            }
+            if (slowEndsNanos.size() == MIN_REPEATED || now - wait.nanos() >= LONG_NANOS) {
+                warningNanos = OptionalLong.of(now);
+            }
+            if (isWarning(now) && now - nextLogNanos >= 0) {
                 nextLogNanos = now + LOG_INTERVAL_NANOS;
                 LOG.warn(
                         "node={} {}; {}",
@@ -78,12 +96,21 @@ final class PoolWaits {
         }
     }
 
+    private synchronized boolean isWarning(long now) {
+        return waits.stream().anyMatch(wait -> now - wait.nanos() >= LONG_NANOS)
+                || (warningNanos.isPresent() && now - warningNanos.getAsLong() < SHOWN_NANOS);
+    }
+
+    /** A single short wait, as in a busy moment of the application, is only information. */
     synchronized Optional<Problem> problem() {
         long now = threads.nowNanos();
         return waits.stream()
                 .filter(wait -> now - wait.nanos() >= SLOW_NANOS)
                 .findFirst()
                 .or(() -> lastSlow.filter(ended -> now - ended.nanos() < SHOWN_NANOS))
-                .flatMap(wait -> wait.problem().get());
+                .flatMap(wait -> wait.problem().get())
+                .map(each -> isWarning(now)
+                        ? each
+                        : new Problem(each.code(), Severity.INFO, each.subject(), each.message(), each.remedy()));
     }
 }
