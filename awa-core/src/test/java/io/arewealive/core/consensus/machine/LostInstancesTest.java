@@ -45,6 +45,11 @@ class LostInstancesTest {
         "a crash of the leader just after the start, +1 +2 +3 !1, instance-lost n1",
         "two crashes, +1 +2 +3 !3 20s !2, instance-lost n3; instance-lost n2",
         "a quick replacement, +1 +2 +3 !3 +4, ''",
+        "a replacement that stops in its start, +1 +2 +3 70s !3 +4 -4, instance-lost n3",
+        "a late one that does so twice, +1 +2 +3 70s !3 30s +4 -4 +5 -5, instance-lost n3",
+        "a replacement that starts at the second attempt, +1 +2 +3 70s !3 30s +4 -4 +5, ''",
+        "a deployment just after a replacement, +1 +2 +3 70s !3 30s +4 +5 -4, ''",
+        "a scale-down long after a replacement, +1 +2 +3 70s !3 +4 70s -4, ''",
         "a late replacement, +1 +2 +3 !3 70s +4, ''",
         "one replacement for two, +1 +2 +3 !3 20s !2 20s +4, instance-lost n2",
         "a replacement just before, +1 +2 70s +3 !1, ''",
@@ -148,6 +153,9 @@ class LostInstancesTest {
         assertEquals("", warnings(cluster.host(1)));
         play("-2");
         assertEquals("too-few-instances instances", warnings(cluster.host(1)));
+        assertEquals(
+                "only 1 running, of at least 2; missing: n2",
+                cluster.host(1).snapshot().status().problems().get(0).message());
         play("+4");
         assertEquals("", warnings(cluster.host(1)));
     }

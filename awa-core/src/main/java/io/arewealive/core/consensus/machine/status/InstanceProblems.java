@@ -17,11 +17,15 @@ import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports missing instances, which the node table does not show. Called from the node's loop only. */
 final class InstanceProblems {
     private static final String SUBJECT = "instances";
     private static final int MIN_CRASHES = 3;
+    private static final int MAX_NAMED = 5;
 
     private final MachineContext context;
     private LostInstances lost = new LostInstances(List.of(), 0);
@@ -47,7 +51,7 @@ final class InstanceProblems {
         int minimum = context.state().replicatedSettings().minInstances();
         long running = nodes.stream().filter(InstanceProblems::isRunning).count();
         if (running < minimum && context.raft().quorum()) {
-            found.add(tooFew(running, minimum));
+            found.add(tooFew(running, minimum, nodes));
         }
     }
 
@@ -100,12 +104,26 @@ final class InstanceProblems {
                 + context.name(Remedies.dismissLostInstances());
     }
 
-    private Problem tooFew(long running, int minimum) {
+    private Problem tooFew(long running, int minimum, List<NodeStatus> nodes) {
+        Set<String> present = nodes.stream()
+                .filter(InstanceProblems::isRunning)
+                .map(NodeStatus::name)
+                .collect(Collectors.toSet());
+        List<String> missing = Stream.concat(
+                        nodes.stream()
+                                .filter(node -> node.role() != Role.WITNESS)
+                                .map(NodeStatus::name),
+                        lost.missing().stream())
+                .filter(name -> !present.contains(name))
+                .distinct()
+                .limit(Math.min(MAX_NAMED, minimum - running))
+                .toList();
         return new Problem(
                 ProblemCode.TOO_FEW_INSTANCES,
                 Severity.CRITICAL,
                 SUBJECT,
-                "only " + running + " running, of at least " + minimum,
+                "only " + running + " running, of at least " + minimum
+                        + (missing.isEmpty() ? "" : "; missing: " + String.join(", ", missing)),
                 "start more, or lower the minimum with: "
                         + context.name(Remedies.changeSetting(ReplicatedSettings.MIN_INSTANCES)));
     }

@@ -7,17 +7,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Pairs the instances that have gone with those that have joined, to find the losses without a replacement.
  *
  * <p>A clean stop takes a replacement, too. Otherwise the new instances of a rolling update would hide a crash directly after it.
+ *
+ * <p>An instance that stops within a minute of its join has replaced nothing. For example, the restart of a killed instance joins, fails in
+ * the start of its application, and closes AWA.
  */
 final class LostInstances {
     /** How long a loss is reported. */
@@ -31,6 +36,7 @@ final class LostInstances {
 
     private final Map<NodeId, Instant> departed = new HashMap<>();
     private final Map<NodeId, Instant> joined = new HashMap<>();
+    private final Map<NodeId, Turnover> lossByReplacement = new HashMap<>();
     private final List<Turnover> spare = new ArrayList<>();
     private final Deque<Turnover> stopped = new ArrayDeque<>();
     private final Deque<Turnover> lost = new ArrayDeque<>();
@@ -60,6 +66,14 @@ final class LostInstances {
         return isCrashing(now) ? List.copyOf(crashes) : List.of();
     }
 
+    /** Returns the names of the instances that have gone without a replacement, the latest first. */
+    List<String> missing() {
+        return Stream.concat(lost.stream(), stopped.stream())
+                .sorted(Comparator.comparingLong(Turnover::event).reversed())
+                .map(Turnover::name)
+                .toList();
+    }
+
     private boolean isCrashing(Instant now) {
         return !crashes.isEmpty() && isRecent(crashes.getLast(), now);
     }
@@ -69,13 +83,24 @@ final class LostInstances {
         spare.removeIf(each -> !isRecent(each, arrival.time()));
         lost.removeIf(each -> !isRecent(each, arrival.time()));
         stopped.removeIf(each -> each.time().plus(OVERLAP).isBefore(arrival.time()));
-        if (lost.poll() == null && stopped.poll() == null) {
+        Turnover loss = lost.poll();
+        if (loss != null) {
+            lossByReplacement.put(arrival.node(), loss);
+        } else if (stopped.poll() == null) {
             spare.add(arrival);
         }
     }
 
     private void depart(Turnover departure, boolean isLoss) {
         spare.removeIf(each -> each.node().equals(departure.node()));
+        Turnover replaced = lossByReplacement.remove(departure.node());
+        if (departure.kind() == Turnover.Kind.LEFT
+                && replaced != null
+                && departure.time().isBefore(joinOf(departure).plus(OVERLAP))) {
+            takeReplacement(replaced, each -> each.time().isAfter(joinOf(departure)), lost)
+                    .ifPresent(each -> lossByReplacement.put(each.node(), replaced));
+            return;
+        }
         if (!isLoss) {
             takeReplacement(departure, each -> each.time().isAfter(joinOf(departure)), stopped);
             return;
@@ -83,6 +108,7 @@ final class LostInstances {
         boolean isTimeKnown = OfflineReason.of(departure.reason()) != OfflineReason.NOT_HEARD;
         Optional<Turnover> replacement = takeReplacement(
                 departure, each -> isTimeKnown ? !isPeer(each, departure) : !isLostWith(each, departure), lost);
+        replacement.ifPresent(each -> lossByReplacement.put(each.node(), departure));
         // A deployment starts the new instance first, and may then kill the former one.
         boolean isDeployment = isTimeKnown
                 && replacement
