@@ -75,7 +75,7 @@ public final class JobProblems {
                         ProblemCode.JOB_HANGING,
                         job,
                         text,
-                        "take a thread dump there, and restart that instance; if runs may take so long, give the job a longer time limit");
+                        "if runs may take so long, as with a backlog, state their limit with withTimeLimit or timeLimit; otherwise take a thread dump there");
             case PAUSED ->
                 problem(
                         ProblemCode.JOB_PAUSED,
