@@ -104,7 +104,7 @@ final class SettingsReader {
         Optional<Secret> priv = password(key + "priv-password");
         return auth.flatMap(known -> priv.map(secret -> new User(
                 name,
-                text(key + "auth-protocol").orElse("SHA-256").equals("SHA-512"),
+                User.Auth.valueOf(text(key + "auth-protocol").orElse("SHA-256").replace('-', '_')),
                 known,
                 text(key + "priv-protocol").orElse("AES-128").equals("AES-256"),
                 secret)));

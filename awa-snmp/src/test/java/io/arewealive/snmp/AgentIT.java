@@ -83,6 +83,17 @@ class AgentIT {
     }
 
     @Test
+    void acceptsSha1OnlyFromTheUserWhoHasChosenIt() throws Exception {
+        awa.withUser("perl", "auth-secret", "priv-secret").with("awa.snmp.users.perl.auth-protocol", "SHA-1");
+        String get = "snmpget -v3 -l authPriv -a SHA -A auth-secret -x AES -X priv-secret -Oqv -u ";
+
+        try (var agent = open()) {
+            assertEquals("demo", value(Tool.run(words(get + "perl", at(), CLUSTER_NAME))));
+            assertEquals(1, Tool.run(words(get + "monitor", at(), CLUSTER_NAME)).exitCode());
+        }
+    }
+
+    @Test
     void walksByNextAndBulkAreOrderedAndEqual() throws Exception {
         IntStream.range(1, 30).forEach(i -> awa.addChange("n" + i));
         awa.emit(EventStream.CLUSTER, EventType.NODE_STATUS, Severity.CRITICAL, "web-2", Map.of("to", "offline"));

@@ -7,6 +7,7 @@ import org.snmp4j.mp.CounterSupport;
 import org.snmp4j.mp.MPv2c;
 import org.snmp4j.security.AuthHMAC192SHA256;
 import org.snmp4j.security.AuthHMAC384SHA512;
+import org.snmp4j.security.AuthSHA;
 import org.snmp4j.security.PrivAES128;
 import org.snmp4j.security.PrivAES256;
 import org.snmp4j.security.SecurityModels;
@@ -31,6 +32,9 @@ public record Engine(MessageDispatcher dispatcher, USM usm, Counters counters) {
         var protocols = new SecurityProtocols(SecurityProtocolSet.none);
         protocols.addAuthenticationProtocol(new AuthHMAC192SHA256());
         protocols.addAuthenticationProtocol(new AuthHMAC384SHA512());
+        if (users.stream().anyMatch(user -> user.auth() == User.Auth.SHA_1)) {
+            protocols.addAuthenticationProtocol(new AuthSHA());
+        }
         protocols.addPrivacyProtocol(new PrivAES128());
         protocols.addPrivacyProtocol(new PrivAES256());
         var counters = new Counters();

@@ -3,6 +3,7 @@ package io.arewealive.snmp.agent;
 import java.nio.charset.StandardCharsets;
 import org.snmp4j.security.AuthHMAC192SHA256;
 import org.snmp4j.security.AuthHMAC384SHA512;
+import org.snmp4j.security.AuthSHA;
 import org.snmp4j.security.PrivAES128;
 import org.snmp4j.security.PrivAES256;
 import org.snmp4j.security.UsmUser;
@@ -12,18 +13,29 @@ import org.snmp4j.smi.OctetString;
  * An SNMPv3 user, who has access to the agent, and as whom notifications are sent.
  *
  * @param name the user name
- * @param strongAuth whether to use SHA-512 instead of SHA-256
+ * @param auth the protocol for authentication
  * @param authPassword the password for authentication
  * @param strongPriv whether to use AES-256 instead of AES-128
  * @param privPassword the password for encryption
  */
-public record User(String name, boolean strongAuth, Secret authPassword, boolean strongPriv, Secret privPassword) {
+public record User(String name, Auth auth, Secret authPassword, boolean strongPriv, Secret privPassword) {
+
+    /** The protocols for authentication. SHA-1 is only for clients that know no other one, such as Perl's Net::SNMP. */
+    public enum Auth {
+        SHA_1,
+        SHA_256,
+        SHA_512
+    }
 
     /** Returns this user as an object of SNMP4J. */
     public UsmUser usm() {
         return new UsmUser(
                 octets(name),
-                strongAuth ? AuthHMAC384SHA512.ID : AuthHMAC192SHA256.ID,
+                switch (auth) {
+                    case SHA_1 -> AuthSHA.ID;
+                    case SHA_256 -> AuthHMAC192SHA256.ID;
+                    case SHA_512 -> AuthHMAC384SHA512.ID;
+                },
                 octets(authPassword.text()),
                 strongPriv ? PrivAES256.ID : PrivAES128.ID,
                 octets(privPassword.text()));

@@ -19,8 +19,8 @@ import org.snmp4j.smi.VariableBinding;
 /** Sends messages with engine ids that are not the agent's. */
 class AgentEnginesIT {
 
-    private static final List<User> USERS =
-            List.of(new User("monitor", false, new Secret("auth-secret"), false, new Secret("priv-secret")));
+    private static final List<User> USERS = List.of(
+            new User("monitor", User.Auth.SHA_256, new Secret("auth-secret"), false, new Secret("priv-secret")));
     private static final int INVALID_ENGINES = 50;
 
     @Test

@@ -86,7 +86,7 @@ class SessionIT {
     }
 
     private static Session session(String bind) {
-        var user = new User("monitor", false, new Secret("auth-secret"), false, new Secret("priv-secret"));
+        var user = new User("monitor", User.Auth.SHA_256, new Secret("auth-secret"), false, new Secret("priv-secret"));
         return Session.open(bind, IDENTITY, List.of(user), Thread::new);
     }
 

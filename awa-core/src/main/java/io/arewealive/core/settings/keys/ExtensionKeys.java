@@ -146,7 +146,7 @@ public final class ExtensionKeys {
                         .forModule(SNMP),
                 KeySpec.of(
                                 "awa.snmp.users.NAME.auth-protocol",
-                                oneOf("SHA-256", "SHA-512"),
+                                oneOf("SHA-256", "SHA-512", "SHA-1"),
                                 "Authentication protocol of the SNMPv3 user NAME.")
                         .documentedDefault("SHA-256")
                         .forModule(SNMP),
