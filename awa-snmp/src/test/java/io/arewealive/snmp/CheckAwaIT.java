@@ -66,6 +66,7 @@ class CheckAwaIT {
                 "-w unknown=1 -c offline=1     | 2 | AWA CRITICAL - demo: 1 of 3 online, leader web-1; 1 unknown; 1 offline (seen by web-1)",
                 "-w offline=5 --min-online 2   | 2 | AWA CRITICAL - demo: 1 of 3 online, leader web-1; fewer than 2 online (seen by web-1)",
                 "-w offline=5 --min-online 1   | 0 | AWA OK - demo: 1 of 3 online, leader web-1 (seen by web-1)",
+                "--cluster demo -w offline=5   | 0 | AWA OK - demo: 1 of 3 online, leader web-1 (seen by web-1)",
                 "--node web-1                  | 0 | AWA OK - demo: web-1 is online (seen by web-1)",
                 "--node web-2                  | 2 | AWA CRITICAL - demo: web-2 is offline: process ended (seen by web-1)",
                 "--node web-3                  | 1 | AWA WARNING - demo: web-3 is unknown (seen by web-1)",
@@ -458,5 +459,62 @@ class CheckAwaIT {
 
         assertTrue(check.out().contains("| last_success=600s;;" + within), check.out());
         assertEquals(exitCode, check.exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "WAITING, '', 0",
+        "RUNNING, '', 0",
+        "RUNNING, it has failed, 2",
+        "FAILED, it has failed, 2",
+        "UNREGISTERED, '', 2"
+    })
+    void jobWithoutSuccessIsCriticalUnlessItsFirstRunIsToCome(JobState state, String problem, int exitCode)
+            throws Exception {
+        Optional<String> trouble = Optional.of(problem).filter(text -> !text.isEmpty());
+        awa.set(
+                Section.JOBS,
+                List.of(new JobStatus(
+                        "report", "every 1h", state, List.of(), Optional.empty(), Optional.empty(), trouble)));
+
+        Tool check = check("127.0.0.1:" + port, "--job report --success-within 3600");
+
+        assertEquals(exitCode, check.exitCode(), check::out);
+    }
+
+    @Test
+    void agentOfAnotherClusterIsNoAnswer() throws Exception {
+        Tool check = check("127.0.0.1:" + port, "--cluster shop");
+
+        assertEquals(
+                "AWA UNKNOWN - no server can be asked: 127.0.0.1:" + port
+                        + ": belongs to the cluster demo, not to shop\n",
+                check.out());
+        assertEquals(3, check.exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-w offline=2, 2", "--nodes-only -w offline=2, 0", "--nodes-only -w offline=1, 1", "--nodes-only, 2"})
+    void otherProblemsCountUnlessOnlyNodesAreJudged(String options, int exitCode) throws Exception {
+        awa.report(
+                new Problem(ProblemCode.SEVERAL_MASTERS, Severity.CRITICAL, "services", "two primaries", "demote one"));
+
+        Tool check = check("127.0.0.1:" + port, options);
+
+        assertEquals(exitCode, check.exitCode(), check::out);
+        assertEquals(!options.contains("--nodes-only"), check.out().contains("two primaries"), check::out);
+    }
+
+    @Test
+    void namesACleanStopOnce() throws Exception {
+        awa.updateStatus(
+                List.of(
+                        ExampleNode.node("web-1", NodeState.ONLINE, Role.LEADER),
+                        ExampleNode.node("web-2", NodeState.LEFT, Role.VOTER)),
+                true);
+
+        Tool check = check("127.0.0.1:" + port, "--node web-2");
+
+        assertTrue(check.out().startsWith("AWA WARNING - demo: web-2 has left gracefully (seen"), check::out);
     }
 }

@@ -100,7 +100,8 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
                 "# The cluster " + cluster + ", by awa nagios config.",
                 "define command {",
                 "    command_name  " + command(),
-                "    command_line  /usr/lib/nagios/plugins/check_awa --conf /etc/awa-snmp -H $ARG1$ $ARG2$",
+                "    command_line  /usr/lib/nagios/plugins/check_awa --conf /etc/awa-snmp --cluster " + cluster
+                        + " -H $ARG1$ $ARG2$",
                 "}"));
         nodes.forEach(node -> lines.addAll(List.of(
                 "define host {",
@@ -142,6 +143,7 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
                 "  command = [ PluginDir + \"/check_awa\" ]",
                 "  arguments = {",
                 "    \"--conf\" = \"/etc/awa-snmp\"",
+                "    \"--cluster\" = \"" + cluster + "\"",
                 "    \"-H\" = \"$awa_hosts$\"",
                 "    \"--node\" = \"$awa_node$\"",
                 "    \"--quorum\" = \"$awa_quorum$\"",

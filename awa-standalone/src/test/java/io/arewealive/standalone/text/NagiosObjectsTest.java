@@ -43,7 +43,7 @@ class NagiosObjectsTest {
                 # The cluster orders, by awa nagios config.
                 define command {
                     command_name  awa-orders
-                    command_line  /usr/lib/nagios/plugins/check_awa --conf /etc/awa-snmp -H $ARG1$ $ARG2$
+                    command_line  /usr/lib/nagios/plugins/check_awa --conf /etc/awa-snmp --cluster orders -H $ARG1$ $ARG2$
                 }
                 define host {
                     use            generic-host
@@ -82,6 +82,7 @@ class NagiosObjectsTest {
                   command = [ PluginDir + "/check_awa" ]
                   arguments = {
                     "--conf" = "/etc/awa-snmp"
+                    "--cluster" = "orders"
                     "-H" = "$awa_hosts$"
                     "--node" = "$awa_node$"
                     "--quorum" = "$awa_quorum$"
