@@ -188,7 +188,11 @@ public enum ProblemCode {
     /** A service, machine or check changes its state again and again. */
     SERVICE_FLAPPING,
     /** The database has no connection to spare. */
-    CONNECTION_LIMIT;
+    CONNECTION_LIMIT,
+    /** The reporting node cannot deliver alerts to a receiver. */
+    RECEIVER_FAILED,
+    /** The cluster cannot store alerts, so its receivers get none. */
+    ALERTS_NOT_RECORDED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -1,0 +1,34 @@
+package io.arewealive.core.alerts.rules;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * An alert, open or cleared.
+ *
+ * @param number the number of the transition that raised it
+ */
+public record Alert(String id, long number, Report report, Optional<End> end) {
+
+    /** The transition that cleared an alert. */
+    public record End(long number, Instant time, EndReason reason) {}
+
+    public boolean isOpen() {
+        return end.isEmpty();
+    }
+
+    /** Returns the number of its latest transition. */
+    long lastNumber() {
+        return end.map(End::number).orElse(number);
+    }
+
+    /** Returns the alert as it was when it was raised. */
+    Alert asRaised() {
+        return new Alert(id, number, report, Optional.empty());
+    }
+
+    /** Returns a part of an id that differs from those before a restore, after which numbers are used again. */
+    static String stamp(Instant time) {
+        return Long.toString(time.toEpochMilli(), Character.MAX_RADIX);
+    }
+}

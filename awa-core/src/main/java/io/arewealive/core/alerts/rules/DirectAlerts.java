@@ -1,0 +1,111 @@
+package io.arewealive.core.alerts.rules;
+
+import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The alerts of a node that can store none, above all because it has no quorum. They exist only in its memory. Whatever else is wrong
+ * without a quorum is its cause or its consequence, so there is one alert, which names the cause. Not thread-safe.
+ */
+public final class DirectAlerts {
+    private static final int MAX_CAUSES = 2;
+
+    private final AlertTracker tracker =
+            new AlertTracker(policy -> policy.source() == AlertPolicy.Source.DIRECT, Integer.MAX_VALUE, Duration.ZERO);
+    private AlertLog log = AlertLog.EMPTY;
+    private boolean hasHadQuorum;
+    private String lastSharedId = "";
+    private final Set<NodeId> witnesses = new HashSet<>();
+
+    /**
+     * Evaluates the status.
+     *
+     * @param logEnd names the end of the replicated log as this node has applied it. Nodes that lose the quorum together agree on it, and so on the
+     *     id of their alert
+     */
+    public void step(ClusterStatus status, Observation now, String logEnd) {
+        hasHadQuorum |= status.quorum();
+        // A node that starts waits for the others, as after a power failure.
+        Duration hold = hasHadQuorum ? now.notifyHold() : AlertPolicy.Hold.RESTART.with(now.notifyHold());
+        var observation = new Observation(problems(status, now.problems()), hold, now.nanos(), now.time());
+        Changes changes = tracker.step(observation, List.of(), log.openReports());
+        if (!changes.raised().isEmpty()) {
+            witnesses.clear();
+            online(status).forEach(node -> witnesses.add(node.id()));
+        }
+        log = log.with(changes, now.time(), number -> newId(logEnd, now.time(), number))
+                .pruned(0, now.time());
+    }
+
+    private String newId(String logEnd, Instant now, long number) {
+        boolean isShared = hasHadQuorum && !logEnd.equals(lastSharedId);
+        lastSharedId = logEnd;
+        return isShared ? logEnd : Alert.stamp(now) + "-d" + number;
+    }
+
+    /** Returns how the nodes that have applied the log up to here name its end. */
+    public static String logEnd(Instant lastEvent, long applied) {
+        return Alert.stamp(lastEvent) + "-q" + applied;
+    }
+
+    private static List<Problem> problems(ClusterStatus status, List<Problem> all) {
+        List<Problem> problems = new ArrayList<>(all);
+        if (!status.quorum()) {
+            problems.removeIf(each -> each.code() == ProblemCode.NO_QUORUM);
+            missingQuorum(status, all).ifPresent(problems::add);
+        }
+        return problems;
+    }
+
+    private static Optional<Problem> missingQuorum(ClusterStatus status, List<Problem> all) {
+        List<Problem> causes = Stream.concat(
+                        all.stream().filter(each -> each.code() == ProblemCode.NO_QUORUM),
+                        all.stream().filter(each -> AlertPolicy.explainsMissingQuorum(each.code())))
+                .limit(MAX_CAUSES)
+                .toList();
+        if (causes.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isMuted = causes.get(0).severity() == Severity.INFO || isAloneInMaintenance(status);
+        return Optional.of(new Problem(
+                ProblemCode.NO_QUORUM,
+                isMuted ? Severity.INFO : Severity.CRITICAL,
+                "cluster",
+                "on " + status.viewer() + ": "
+                        + causes.stream().map(Problem::message).collect(Collectors.joining("; ")),
+                causes.get(causes.size() - 1).remedy()));
+    }
+
+    /** Work on the network of a node cuts it off. If the others have lost the quorum, too, they report that. */
+    private static boolean isAloneInMaintenance(ClusterStatus status) {
+        List<NodeStatus> online = online(status).toList();
+        return online.size() == 1 && online.get(0).maintenance().isPresent();
+    }
+
+    private static Stream<NodeStatus> online(ClusterStatus status) {
+        return status.nodes().stream().filter(node -> node.state() == NodeState.ONLINE);
+    }
+
+    public AlertLog log() {
+        return log;
+    }
+
+    /** Returns whether a node was online when the latest alert was raised. One that has come since knows nothing of it. */
+    public boolean hasWitnessed(NodeId node) {
+        return witnesses.contains(node);
+    }
+}

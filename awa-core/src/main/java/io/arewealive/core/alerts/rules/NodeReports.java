@@ -1,0 +1,34 @@
+package io.arewealive.core.alerts.rules;
+
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Severity;
+import java.util.List;
+
+/**
+ * What one node contributes to the alerts.
+ *
+ * @param receivers the names of the receivers in its configuration
+ * @param reports the problems that only it knows
+ */
+public record NodeReports(List<String> receivers, List<Report> reports) {
+    public static final NodeReports NONE = new NodeReports(List.of(), List.of());
+
+    public NodeReports {
+        receivers = List.copyOf(receivers);
+        reports = List.copyOf(reports);
+    }
+
+    /** Returns the reports as the cluster sees them: with the name of their node, and as information if its maintenance mutes them. */
+    public List<Report> from(NodeStatus node) {
+        return reports.stream().map(each -> from(node, each)).toList();
+    }
+
+    private static Report from(NodeStatus node, Report report) {
+        boolean isMuted = node.maintenance().isPresent()
+                && AlertPolicy.of(report.problem().code()).source() != AlertPolicy.Source.NODE_UNMUTED;
+        String where = report.problem().subject().equals(node.name()) ? "" : "on " + node.name() + ": ";
+        return report.with(
+                isMuted ? Severity.INFO : report.severity(),
+                where + report.problem().message());
+    }
+}

@@ -1,0 +1,20 @@
+package io.arewealive.core.alerts.rules;
+
+import java.time.Instant;
+import java.util.List;
+
+/** One message to a receiver. */
+public sealed interface Notice {
+
+    /** An alert was raised, or cleared. */
+    record Transition(Alert alert) implements Notice {}
+
+    /**
+     * The open alerts, in place of many or lost transitions.
+     *
+     * @param transitions those that it replaces, as far as they are known
+     * @param isComplete whether these are all since the previous message
+     */
+    record Summary(String id, Instant time, List<Alert> transitions, List<Alert> open, boolean isComplete)
+            implements Notice {}
+}

@@ -1,0 +1,36 @@
+package io.arewealive.core.alerts.rules;
+
+import java.time.Duration;
+
+/** Limits how often a receiver is contacted: by a token bucket while it accepts messages, and by a growing pause while it fails. Not thread-safe. */
+public final class SendPace {
+    private static final long MAX_AT_ONCE = 10;
+    private static final long REFILL_NANOS = Duration.ofSeconds(20).toNanos();
+    private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private long fullAtNanos;
+    private long retryAtNanos;
+    private long pauseNanos = MIN_PAUSE_NANOS;
+
+    public SendPace(long nowNanos) {
+        fullAtNanos = nowNanos;
+        retryAtNanos = nowNanos;
+    }
+
+    /** Returns how many messages may be sent now. */
+    public long allowance(long nowNanos) {
+        long missing = (Math.max(0, fullAtNanos - nowNanos) + REFILL_NANOS - 1) / REFILL_NANOS;
+        return nowNanos - retryAtNanos < 0 ? 0 : MAX_AT_ONCE - missing;
+    }
+
+    public void delivered(long nowNanos) {
+        fullAtNanos = nowNanos + Math.max(0, fullAtNanos - nowNanos) + REFILL_NANOS;
+        pauseNanos = MIN_PAUSE_NANOS;
+    }
+
+    public void failed(long nowNanos) {
+        retryAtNanos = nowNanos + pauseNanos;
+        pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
+    }
+}
