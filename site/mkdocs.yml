@@ -56,6 +56,7 @@ nav:
           - hooks.md
       - Monitor:
           - monitoring.md
+          - receivers.md
           - alerts.md
           - services.md
           - checks.md

@@ -46,6 +46,7 @@ final class CommandOverview {
               changes              Show the changes of the node table
               member               Show, add and remove voters
               maintenance          Begin or end maintenance
+              receivers            Test the receivers of alerts
               rehearse             Show what the loss of a node or zone would do
 
             Diagnose and recover:

@@ -22,6 +22,7 @@ import io.arewealive.standalone.command.monitoring.CheckCommand;
 import io.arewealive.standalone.command.monitoring.InstancesGroup;
 import io.arewealive.standalone.command.monitoring.JsonCommand;
 import io.arewealive.standalone.command.monitoring.LocalCheckCommand;
+import io.arewealive.standalone.command.monitoring.ReceiversGroup;
 import io.arewealive.standalone.command.monitoring.ServicesGroup;
 import io.arewealive.standalone.command.nodes.LogGroup;
 import io.arewealive.standalone.command.nodes.MaintenanceGroup;
@@ -173,6 +174,7 @@ public final class Main implements Callable<Integer> {
         subcommands.put("driver", () -> new DriverCommand(shell));
         subcommands.put("rehearse", () -> new RehearseCommand(shell));
         subcommands.put("maintenance", () -> Group.line(new MaintenanceGroup(shell)));
+        subcommands.put("receivers", () -> Group.line(new ReceiversGroup(shell)));
         subcommands.put("member", () -> Group.line(new MemberGroup(shell)));
         subcommands.put("log", () -> Group.line(new LogGroup(shell)));
         subcommands.put("exec", () -> Group.line(new ExecGroup(shell)));

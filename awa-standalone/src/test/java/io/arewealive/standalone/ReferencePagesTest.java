@@ -2,19 +2,24 @@ package io.arewealive.standalone;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.core.alerts.rules.AlertPolicy;
 import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.KeySpec;
 import io.arewealive.standalone.cli.Shell;
+import io.arewealive.status.ProblemCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +50,7 @@ class ReferencePagesTest {
                     "Cluster", "cluster profile liveness lease voters notify min-instances kv changes events snapshot"),
             Map.entry("Security", "security"),
             Map.entry("Backups", "backup"),
+            Map.entry("Receivers of alerts", "receivers"),
             Map.entry("Leaderships, hooks and packages", "master guard jobs hooks packages"),
             Map.entry("Services and machines", "heartbeat services machines workers"),
             Map.entry("Checks and programs", "checks exec"),
@@ -82,6 +88,35 @@ class ReferencePagesTest {
         String rule = key.type().rule().replaceFirst(", written as .*", ""); // described once on the page
         return "| `" + key.name() + "` | " + key.description() + marks + " | " + rule + " | " + key.defaultNote()
                 + " |\n";
+    }
+
+    @Test
+    void holdsAgreeWithPolicy() throws IOException {
+        Map<AlertPolicy, String> codes = Stream.of(ProblemCode.values())
+                .sorted(Comparator.comparing(ProblemCode::word))
+                .collect(Collectors.groupingBy(
+                        AlertPolicy::of,
+                        () -> new TreeMap<>(
+                                Comparator.comparing(AlertPolicy::hold).thenComparing(AlertPolicy::source)),
+                        Collectors.mapping(code -> "`" + code.word() + "`", Collectors.joining(", "))));
+        var text = new StringBuilder("\n| hold | known to | codes |\n|---|---|---|\n");
+        codes.forEach((policy, words) -> text.append("| " + describe(policy) + " | " + words + " |\n"));
+
+        assertGenerated("receivers.md", text.toString());
+    }
+
+    private static String describe(AlertPolicy policy) {
+        String source = switch (policy.source()) {
+            case CLUSTER -> "all nodes";
+            case NODE -> "one node";
+            case NODE_UNMUTED -> "one node; never muted";
+            case DIRECT -> "a node that can store nothing";
+        };
+        return switch (policy.hold()) {
+            case NEVER -> "no alert | ";
+            case SHORT -> "`awa.notify.hold` | " + source;
+            default -> policy.hold().with(Duration.ZERO).toMinutes() + " minutes | " + source;
+        };
     }
 
     @Test

@@ -237,7 +237,8 @@ final class NodeAssembly {
             NodeRequests requests,
             CommandSubmitter commands,
             EffectiveSettings settings,
-            ConnectionLimit limit) {}
+            ConnectionLimit limit,
+            NodeAlerts alerts) {}
 
     /** Components are closed in the reverse order of their creation. */
     private Awa assemble() {
@@ -246,7 +247,7 @@ final class NodeAssembly {
         Active active = createControllers(opened, running);
         followSnapshots(running, active);
         CoreAwa awa = createApi(opened.data(), running, active);
-        beginWork(opened, running, active.controllers(), awa);
+        beginWork(opened, running, active, awa);
         return awa;
     }
 
@@ -414,15 +415,19 @@ final class NodeAssembly {
                 config.start().discovery().quorum(),
                 controllers.failover().hasWork());
         var limit = new ConnectionLimit(threads, opened.storage().connections().toList(), requests);
+        var alerts = closeSequence.add(new NodeAlerts(threads, config, context, statusAssembler::status));
         statusAssembler.setLocalProblems(() -> Stream.of(
-                        controllers.problems().stream(), opened.storage().problems(), limit.problem().stream())
+                        controllers.problems().stream(),
+                        opened.storage().problems(),
+                        limit.problem().stream(),
+                        alerts.problems().stream())
                 .flatMap(Function.identity())
                 .toList());
         statusAssembler.setSources(
                 controllers.failover().leaderships()::drivers,
                 controllers.failover().jobs()::conflicts);
         var settings = new EffectiveSettings(config.withPort(opened.channel().port()), snapshots);
-        return new Active(controllers, context, resources, events, requests, commands, settings, limit);
+        return new Active(controllers, context, resources, events, requests, commands, settings, limit, alerts);
     }
 
     private void followSnapshots(Running running, Active active) {
@@ -443,6 +448,7 @@ final class NodeAssembly {
             controllers.isolated(
                     "the warning of ignored settings", () -> ignored.update(snapshots.latest(), threads.nowNanos()));
             controllers.isolated("the check of the pool", active.limit()::update);
+            controllers.isolated("the start of alerts", active.alerts()::snapshotChanged);
             boolean canWork =
                     snapshots.latest().joined() && snapshots.latest().status().quorum();
             controllers.isolated(
@@ -486,7 +492,8 @@ final class NodeAssembly {
                         controllers.checks(),
                         active.context()::clusterTime,
                         new CoreKeyOperations(
-                                config.identity().cluster(), keyRenewal(requests, snapshots), controllers.failover())));
+                                config.identity().cluster(), keyRenewal(requests, snapshots), controllers.failover()),
+                        active.alerts()::test));
         HostReport.answer(requests);
         return new CoreAwa(
                 sources,
@@ -505,7 +512,8 @@ final class NodeAssembly {
                 closeSequence);
     }
 
-    private void beginWork(Opened opened, Running running, Controllers controllers, CoreAwa awa) {
+    private void beginWork(Opened opened, Running running, Active active, CoreAwa awa) {
+        Controllers controllers = active.controllers();
         DataDirectory data = opened.data();
         Channel channel = opened.channel();
         SnapshotHolder snapshots = running.snapshots();
@@ -518,6 +526,7 @@ final class NodeAssembly {
         closeSequence.add(managementInterfaces::closeBeforeStop);
         managementInterfaces.open(awa, config, plan, keys.map(present -> present::serverWithoutClientKey));
         watchSharedSettings(snapshots, managementInterfaces);
+        closeSequence.add(active.alerts()); // before the node leaves, so that its last delivery is stored
         closeSequence.add(controllers.failover()::finishWork); // while runs can still use the whole node
         closeSequence.add(() -> clockLagMillis =
                 Math.max(0, MajorityClock.offsetMillis(snapshots.latest().status())));

@@ -53,6 +53,7 @@ final class SettingRules {
         ExecSettings.check(values);
         CheckSettings.check(values);
         DriverSettings.check(values);
+        ReceiverSettings.check(values);
         ServiceSettings.check(values);
         WorkerSettings.check(values);
         MissingModules.check(values);

@@ -41,6 +41,7 @@ record CoreRules(String root) {
     private static final List<Layer> LAYERS = List.of(
             new Layer(
                     "node",
+                    "alerts",
                     "fleet",
                     "failover",
                     "controller",
@@ -54,6 +55,7 @@ record CoreRules(String root) {
                     "consensus",
                     "remedy",
                     "base"),
+            new Layer("alerts", "controller", "records", "settings", "senders", "consensus", "base"),
             new Layer(
                     "fleet",
                     "failover",
@@ -71,7 +73,8 @@ record CoreRules(String root) {
                     "records",
                     "process",
                     "runtime",
-                    "settings", "senders",
+                    "settings",
+                    "senders",
                     "consensus",
                     "remedy",
                     "base"),
@@ -79,9 +82,9 @@ record CoreRules(String root) {
             new Layer("records", "runtime", "consensus", "remedy", "base"),
             new Layer("process", "settings", "base"),
             new Layer("runtime", "storage", "network", "consensus", "base"),
-            new Layer("settings", "storage", "security", "consensus", "remedy", "base"),
+            new Layer("settings", "senders", "storage", "security", "consensus", "remedy", "base"),
             new Layer("senders", "security", "base"),
- new Layer("storage", "consensus", "remedy", "base"),
+            new Layer("storage", "consensus", "remedy", "base"),
             new Layer("network", "security", "consensus", "base"),
             new Layer("security", "base"),
             new Layer("consensus", "remedy", "base"),
@@ -106,6 +109,7 @@ record CoreRules(String root) {
 
     /** Packages without side effects: no I/O, threads, clock, random source or logging. */
     private static final Set<String> PURE = Set.of(
+            "alerts.rules",
             "consensus",
             "failover.leadership.rules",
             "failover.jobs.rules",

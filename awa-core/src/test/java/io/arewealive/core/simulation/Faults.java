@@ -191,7 +191,7 @@ final class Faults {
     }
 
     /** A process that does not stop in time is killed. */
-    private void stop(SimHost host, long downNanos) {
+    void stop(SimHost host, long downNanos) {
         NodeProcess process = simulation.process(host);
         Runnable exit = () -> {
             if (process.isRunning()) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** One run of a whole cluster in virtual time: the work and the faults of a {@link Plan}, checked for {@link Safety} and {@link Progress}. */
@@ -29,6 +30,9 @@ final class Simulation extends World {
     final KeyClients clients = new KeyClients(this);
     final Progress progress = new Progress(this);
     final SimPackages packages;
+    /** Called with each process that starts. */
+    Consumer<NodeProcess> onStart = process -> {};
+
     private final long seed;
     private final Map<SimHost, NodeProcess> processes = new HashMap<>();
 
@@ -70,15 +74,16 @@ final class Simulation extends World {
 
     /** Throws an {@link AssertionError} at the first violation. */
     Simulation run() {
-        return run(progress::check);
+        return run(faults::inject, progress::check);
     }
 
     /** The same in half the time, without the checks of progress. */
     Simulation runFaults() {
-        return run(() -> cluster.run(Duration.ofSeconds(3)));
+        return run(faults::inject, () -> cluster.run(Duration.ofSeconds(3)));
     }
 
-    private Simulation run(Runnable afterFaults) {
+    /** The same with other disturbances and checks. */
+    Simulation run(Runnable disturbances, Runnable afterFaults) {
         try {
             trace.print(plan, "");
             cluster.together(() -> IntStream.range(0, plan.size()).forEach(any -> add(Optional.empty())));
@@ -89,7 +94,7 @@ final class Simulation extends World {
             repeat(SimPackages.TICK, packages::tick);
             repeat(2 * SECOND, cluster::search);
             repeat(50 * MILLI, work::checkLeases);
-            faults.inject();
+            disturbances.run();
             afterFaults.run();
             clients.check();
             running().forEach(host -> process(host).request(Input.TakeSnapshot::new, done -> {})); // for comparison
@@ -129,6 +134,7 @@ final class Simulation extends World {
         cluster.boot(host);
         cluster.deliver(host, new Input.OwnAddresses(Set.of(host.toString())));
         processes.put(host, new NodeProcess(this, host));
+        onStart.accept(process(host));
     }
 
     /** In a large cluster, only some nodes have work. */

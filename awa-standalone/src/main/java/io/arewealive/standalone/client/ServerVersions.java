@@ -36,6 +36,10 @@ public final class ServerVersions {
                 "operations on jobs; upgrade all nodes");
     }
 
+    public static void requireReceivers(ClusterStatus status) {
+        require(status, Protocol.ALERTS, node -> node.id().equals(status.viewerId()), "receivers; restart it");
+    }
+
     private static void require(
             ClusterStatus status, int version, Predicate<NodeStatus> isInvolved, String featureAndRemedy) {
         List<String> old = status.nodes().stream()

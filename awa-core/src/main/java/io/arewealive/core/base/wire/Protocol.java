@@ -55,8 +55,11 @@ public final class Protocol {
     /** From this version on, a lease can be longer than 24 hours. */
     public static final int LONG_LEASES = 15;
 
+    /** From this version on, the Raft leader stores the open alerts for receivers, and each node the problems that only it knows. */
+    public static final int ALERTS = 16;
+
     /** The version of this software. */
-    public static final int VERSION = 15;
+    public static final int VERSION = 16;
 
     private Protocol() {}
 }

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Translates monitoring commands in JSON into operations on behalf of one author. Responds to every input, including invalid ones. Thread-safe. */
 public final class CommandDispatcher {
@@ -55,6 +56,7 @@ public final class CommandDispatcher {
      * @param checks validates checks
      * @param clock returns the time of the cluster
      * @param keys renews the keys of the cluster
+     * @param testReceiver sends a test message to the receiver with a name, and returns a report for people
      */
     public record CommandContext(
             Supplier<ClusterStatus> status,
@@ -63,7 +65,8 @@ public final class CommandDispatcher {
             Requests requests,
             CheckService checks,
             Supplier<Instant> clock,
-            KeyOperations keys) {}
+            KeyOperations keys,
+            UnaryOperator<String> testReceiver) {}
 
     /** Operations on the keys of the cluster. */
     @FunctionalInterface
@@ -123,9 +126,10 @@ public final class CommandDispatcher {
             case "actions" -> actions.answer(request, answer);
             case "checks" -> checks.answer(request);
             case "keys" -> ofKeys(request);
+            case "receivers" -> ofReceivers(request);
             default ->
                 throw CommandException.notUnderstood("unknown level \"" + request.level()
-                        + "\"; use services, instances, checks, actions, keys or config");
+                        + "\"; use services, instances, checks, actions, keys, receivers or config");
         };
     }
 
@@ -211,6 +215,13 @@ public final class CommandDispatcher {
             throw CommandException.notUnderstood("unknown action \"" + request.action() + "\" for keys; use renew");
         }
         return HeartbeatJson.done(context.keys().renew());
+    }
+
+    private JsonObjectBuilder ofReceivers(CommandRequest request) {
+        if (!request.action().equals("test")) {
+            throw CommandException.notUnderstood("unknown action \"" + request.action() + "\" for receivers; use test");
+        }
+        return HeartbeatJson.done(context.testReceiver().apply(request.requireGroup()));
     }
 
     private JsonObjectBuilder ofConfig(CommandRequest request, JsonObjectBuilder answer) {

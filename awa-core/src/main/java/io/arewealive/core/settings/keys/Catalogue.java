@@ -20,6 +20,7 @@ public final class Catalogue {
                     BackupKeys.all(),
                     ExecKeys.all(),
                     DriverKeys.all(),
+                    ReceiverKeys.all(),
                     ServiceKeys.all(),
                     InstanceKeys.all(),
                     WorkerKeys.all(),

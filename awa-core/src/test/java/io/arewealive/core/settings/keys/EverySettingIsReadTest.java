@@ -32,6 +32,7 @@ class EverySettingIsReadTest {
             ExtensionKeys.class,
             ExecKeys.class,
             DriverKeys.class,
+            ReceiverKeys.class,
             ServiceKeys.class,
             InstanceKeys.class,
             WorkerKeys.class,
@@ -46,6 +47,7 @@ class EverySettingIsReadTest {
             "DiscoveryKeys.java",
             "ExecKeys.java",
             "DriverKeys.java",
+            "ReceiverKeys.java",
             "ServiceKeys.java",
             "InstanceKeys.java",
             "CheckKeys.java",
@@ -88,6 +90,7 @@ class EverySettingIsReadTest {
     private static boolean isNamed(String key, String code, Set<String> read) {
         int name = key.indexOf("NAME");
         if (key.startsWith(DriverKeys.DRIVERS)
+                || key.startsWith(ReceiverKeys.RECEIVERS)
                 || key.startsWith(ServiceKeys.SERVICES)
                 || key.startsWith(InstanceKeys.INSTANCES)
                 || key.startsWith(

@@ -1,0 +1,149 @@
+package io.arewealive.core.alerts;
+
+import io.arewealive.core.alerts.rules.Alert;
+import io.arewealive.core.alerts.rules.AlertLog;
+import io.arewealive.core.alerts.rules.EndReason;
+import io.arewealive.core.alerts.rules.NodeReports;
+import io.arewealive.core.alerts.rules.Position;
+import io.arewealive.core.alerts.rules.Report;
+import io.arewealive.core.records.RecordBuilder;
+import io.arewealive.core.records.RecordFields;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordType;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The records below {@code awa/alerts/}. */
+public final class AlertRecords {
+    private static final String RECEIVERS_DIRECTORY = "alerts/receivers/";
+
+    /** The common beginning of the keys of {@link #POSITIONS}. As a constant, it can be used without loading this class. */
+    public static final String RECEIVERS_PREFIX = KvKeys.OWN + RECEIVERS_DIRECTORY;
+
+    /** By name of the receiver; written by the node that has delivered. Alerts are tracked while there is one. */
+    static final RecordType<Position> POSITIONS = RecordType.in(
+            RECEIVERS_DIRECTORY,
+            (position, out) -> out.put("epoch", position.epoch()).put("number", position.number()),
+            in -> new Position(in.number("epoch"), in.number("number")));
+
+    /** By id of the node; written by that node. */
+    static final RecordType<NodeReports> NODES = RecordType.in(
+            "alerts/nodes/",
+            (node, out) ->
+                    out.put("receivers", node.receivers()).putObjects("reports", node.reports(), AlertRecords::write),
+            in -> new NodeReports(
+                    in.texts("receivers"),
+                    in.objects("reports").stream().map(AlertRecords::report).toList()));
+
+    /** By id of the alert; written by the Raft leader. */
+    static final RecordType<Alert> ALERTS = RecordType.in("alerts/log/", AlertRecords::write, AlertRecords::alert);
+
+    /** The log without its alerts. Each change of the log depends on the revision of this record, so two leaders cannot both make one. */
+    static final RecordType<AlertLog> HEAD = RecordType.in(
+            "alerts/head",
+            (log, out) -> out.put("last", log.last()).put("dropped", log.dropped()),
+            in -> new AlertLog(in.number("last"), in.number("dropped"), List.of()));
+
+    private AlertRecords() {}
+
+    /** Returns the stored log. */
+    public static AlertLog log(RecordSnapshot records) {
+        List<Alert> alerts = records.all(ALERTS).values().stream()
+                .flatMap(stored -> stored.record().stream())
+                .toList();
+        AlertLog head = records.find(HEAD, "").orElseGet(() -> headOf(alerts));
+        return new AlertLog(head.last(), head.dropped(), alerts);
+    }
+
+    /** An operator may have deleted the head. */
+    private static AlertLog headOf(List<Alert> alerts) {
+        long last = alerts.stream()
+                .mapToLong(each -> each.end().map(Alert.End::number).orElse(each.number()))
+                .max()
+                .orElse(0);
+        return new AlertLog(last, last, List.of());
+    }
+
+    static NodeReports ofNode(RecordSnapshot records, NodeId node) {
+        return records.find(NODES, node.toString()).orElse(NodeReports.NONE);
+    }
+
+    /** Returns the writes that turn the stored log into the next one. */
+    static List<KvWrite> writes(RecordSnapshot records, AlertLog stored, AlertLog next) {
+        List<KvWrite> writes = new ArrayList<>(List.of(HEAD.writeAt(records.revision(HEAD, ""), "", next)));
+        Set<Alert> unchanged = new HashSet<>(stored.alerts());
+        Set<String> kept = new HashSet<>();
+        for (Alert alert : next.alerts()) {
+            kept.add(alert.id());
+            if (!unchanged.contains(alert)) {
+                writes.add(new KvWrite.Set(ALERTS.key(alert.id()), ALERTS.write(alert), 0));
+            }
+        }
+        stored.alerts().stream()
+                .filter(each -> !kept.contains(each.id()))
+                .forEach(each -> writes.add(new KvWrite.Unset(ALERTS.key(each.id()))));
+        return writes;
+    }
+
+    /** Returns the writes that delete all records of a type, unless one changes meanwhile. */
+    static Stream<KvWrite> deletions(RecordSnapshot records, RecordType<?> type) {
+        return records.all(type).entrySet().stream()
+                .map(each -> type.deleteAt(each.getValue().revision(), each.getKey()));
+    }
+
+    private static void write(Alert alert, RecordBuilder out) {
+        write(alert.report(), out.put("number", alert.number()));
+        alert.end()
+                .ifPresent(end -> out.putObject(
+                        "end",
+                        fields -> fields.put("number", end.number())
+                                .put("time", end.time())
+                                .put("reason", end.reason())));
+    }
+
+    private static Alert alert(RecordFields in) {
+        return new Alert(
+                in.name(),
+                in.number("number"),
+                report(in),
+                in.findObject("end")
+                        .map(end -> new Alert.End(
+                                end.number("number"), end.time("time"), end.word("reason", EndReason.class))));
+    }
+
+    private static void write(Report report, RecordBuilder out) {
+        Problem problem = report.problem();
+        out.put("code", problem.code())
+                .put("severity", problem.severity())
+                .put("subject", problem.subject())
+                .put("message", problem.message())
+                .put("remedy", problem.remedy())
+                .put("since", report.since());
+    }
+
+    /** A node of a later version may report a code that this one does not know. */
+    private static Report report(RecordFields in) {
+        String word = in.text("code");
+        ProblemCode code = Stream.of(ProblemCode.values())
+                .filter(each -> each.word().equals(word))
+                .findFirst()
+                .orElse(ProblemCode.UNKNOWN);
+        return new Report(
+                new Problem(
+                        code,
+                        in.word("severity", Severity.class),
+                        in.text("subject"),
+                        in.text("message"),
+                        in.text("remedy")),
+                in.time("since"));
+    }
+}

@@ -1,0 +1,80 @@
+package io.arewealive.core.simulation;
+
+import static io.arewealive.core.simulation.Simulation.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.testkit.Effort;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** The invariants of alerts, in the cluster simulator. {@code -Dtest.alerts.seed=N} replays one seed. */
+class AlertSimulationTest {
+    /** How many of 1,000 seeds must reach each state. */
+    private static final Map<String, Integer> MINIMA = Map.of(
+            "alerts compared", 400,
+            "alert raised and cleared", 200,
+            "alert without a quorum", 100,
+            "alerts beyond the limit", 20,
+            "summary of a burst", 50,
+            "summary after a gap", 20,
+            "duplicate", 20);
+
+    private final Long replayed = Long.getLong("test.alerts.seed");
+    private final Trace.Detail detail = replayed == null ? Trace.Detail.NONE : Trace.Detail.EVENTS;
+
+    private LongStream seeds(int count) {
+        return replayed != null
+                ? LongStream.of(replayed)
+                : LongStream.iterate(1, seed -> seed + 1)
+                        .filter(seed -> Plan.of(seed).size() <= 5)
+                        .limit(count);
+    }
+
+    @Test
+    void eachLastingProblemReachesTheReceiverOnceAndSoDoesItsEnd() {
+        int count = Integer.getInteger("test.alerts.seeds", Effort.of(8, 150));
+        var states = new RareStates(MINIMA);
+        List<String> violations = new ArrayList<>();
+        seeds(count).forEach(seed -> {
+            var world = new AlertWorld(seed, detail);
+            try {
+                world.runFaults();
+            } catch (AssertionError e) {
+                e.printStackTrace(System.out);
+                violations.add(e.getMessage().lines().findFirst().orElseThrow().replace("cluster.seed", "alerts.seed"));
+            }
+            states.add(world.simulation.trace);
+        });
+        System.out.println(states);
+        assertEquals("", String.join("\n", violations));
+        assertEquals(List.of(), replayed == null ? states.missing(count) : List.of(), "states that are not reached");
+    }
+
+    @Test
+    void restartsAndScalingRaiseNothing() {
+        seeds(Integer.getInteger("test.alerts.seeds", Effort.of(8, 100)))
+                .filter(seed -> Plan.of(seed).size() >= 3 && Plan.of(seed).protocol() == Protocol.VERSION)
+                .forEach(seed -> {
+                    var world = new AlertWorld(seed, detail);
+                    Simulation simulation = world.simulation;
+                    simulation.run(() -> restartEachAndGrow(simulation), () -> {});
+                    assertEquals(List.of(), world.inbox.notices, "seed " + seed);
+                });
+    }
+
+    private static void restartEachAndGrow(Simulation simulation) {
+        simulation.cluster.run(Duration.ofSeconds(15));
+        for (SimHost host : simulation.running()) {
+            simulation.faults.stop(host, 12 * SECOND);
+            simulation.cluster.run(Duration.ofSeconds(25));
+        }
+        simulation.add(Optional.empty());
+        simulation.cluster.run(Duration.ofSeconds(20));
+    }
+}

@@ -1,0 +1,243 @@
+package io.arewealive.core.simulation;
+
+import static io.arewealive.core.simulation.Simulation.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.arewealive.core.alerts.rules.Alert;
+import io.arewealive.core.alerts.rules.AlertKey;
+import io.arewealive.core.alerts.rules.AlertLog;
+import io.arewealive.core.alerts.rules.AlertPolicy;
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.raft.RaftRole;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Adds alerts to a {@link Simulation}: a controller in each process, further problems of every code, a receiver, and the invariants. */
+final class AlertWorld {
+    /** Includes the longest pause between attempts, the turn of the third sender, and the time for which a new process clears nothing. */
+    private static final Duration LIMIT = Duration.ofSeconds(150);
+
+    private static final AlertKey SUMMARY = new AlertKey(ProblemCode.MORE_PROBLEMS, "alerts");
+    private static final int MAX_OPEN = 100;
+
+    final Simulation simulation;
+    final SplittableRandom random;
+    final AlertInbox inbox;
+
+    /** The problems that all nodes know, beside those of their state machines. */
+    final List<Problem> ofCluster = new ArrayList<>();
+
+    final Set<SimHost> cannotSend = new HashSet<>();
+    boolean isReceiverDown;
+
+    private final Map<NodeProcess, SimAlerts> controllers = new HashMap<>();
+    private final Map<String, Alert> stored = new HashMap<>();
+    private final boolean isOnAllNodes;
+    private long lastTransition;
+    private boolean hasLostRecords;
+
+    AlertWorld(long seed, Trace.Detail detail) {
+        simulation = new Simulation(seed, detail);
+        random = new SplittableRandom(seed + 1);
+        inbox = new AlertInbox(simulation.trace);
+        isOnAllNodes = random.nextBoolean();
+        simulation.onStart =
+                process -> controllers.put(process, new SimAlerts(this, process, hasReceiver(process.host)));
+    }
+
+    private boolean hasReceiver(SimHost host) {
+        return isOnAllNodes || host.number() % 2 == 1;
+    }
+
+    boolean tracksAlerts(SimHost host) {
+        return host.protocol >= Protocol.ALERTS;
+    }
+
+    /** Runs the faults of the plan, while problems come and go and the receiver fails. */
+    void runFaults() {
+        simulation.run(
+                () -> {
+                    simulation.repeat(SECOND, this::disturb);
+                    simulation.repeat(SECOND / 4, this::watchLog);
+                    simulation.cluster.run(Duration.ofSeconds(random.nextInt(20)));
+                    simulation.faults.inject();
+                },
+                () -> {
+                    simulation.progress.check();
+                    isReceiverDown = false;
+                    settle();
+                    ofCluster.clear();
+                    controllers.values().forEach(each -> each.injected.clear());
+                    settle();
+                });
+    }
+
+    private void disturb() {
+        if (simulation.faults.haveEnded || simulation.running().isEmpty()) {
+            return;
+        }
+        SimHost host = anyOf(simulation.running());
+        switch (random.nextInt(12)) {
+            case 0 -> isReceiverDown = !isReceiverDown;
+            case 1 -> {
+                if (cannotSend.isEmpty() && isOnAllNodes) {
+                    cannotSend.add(host);
+                }
+            }
+            case 2, 3 -> toggle(ofCluster, AlertPolicy.Source.CLUSTER, 1);
+            case 4 -> toggle(ofCluster, AlertPolicy.Source.CLUSTER, Plan.any(random, 1, 8, 130));
+            case 5, 6, 7 -> toggle(of(host).injected, AlertPolicy.Source.NODE, 1);
+            default -> {}
+        }
+    }
+
+    private void toggle(List<Problem> problems, AlertPolicy.Source source, int count) {
+        if (!problems.isEmpty() && random.nextInt(3) == 0) {
+            problems.clear();
+            return;
+        }
+        List<ProblemCode> codes = Stream.of(ProblemCode.values())
+                .filter(code -> AlertPolicy.of(code).equals(new AlertPolicy(source, AlertPolicy.Hold.SHORT)))
+                .filter(code -> code != ProblemCode.STATUS_INCOMPLETE && code != ProblemCode.MORE_PROBLEMS)
+                .toList();
+        for (int i = 0; i < count; i++) {
+            Severity severity = Plan.any(random, Severity.WARNING, Severity.CRITICAL);
+            problems.add(new Problem(anyOf(codes), severity, "thing " + i, "it is broken", "mend it"));
+        }
+    }
+
+    private <T> T anyOf(List<T> values) {
+        return values.get(random.nextInt(values.size()));
+    }
+
+    SimAlerts of(SimHost host) {
+        return controllers.get(simulation.process(host));
+    }
+
+    private Optional<SimHost> leader() {
+        return simulation.running().stream()
+                .filter(host -> host.published.isPresent() && host.snapshot().joined())
+                .filter(host -> host.raft().role() == RaftRole.LEADER
+                        && host.snapshot().status().quorum())
+                .findFirst();
+    }
+
+    /** Collects what the cluster has stored, to compare it with what the receiver gets. */
+    private void watchLog() {
+        leader().ifPresent(host -> {
+            AlertLog log = of(host).log();
+            hasLostRecords |= log.last() < lastTransition || host.epoch.number() > 1 || simulation.faults.hasRestored;
+            inbox.hasGap |= hasLostRecords;
+            lastTransition = log.last();
+            log.alerts().forEach(each -> stored.put(each.id(), each));
+            Set<AlertKey> keys =
+                    keys(log.open().stream().map(each -> each.report().problem()));
+            assertEquals(log.open().size(), keys.size(), () -> "two open alerts with one key: " + log.open());
+        });
+    }
+
+    private static Set<AlertKey> keys(Stream<Problem> problems) {
+        return problems.map(AlertKey::of).collect(Collectors.toSet());
+    }
+
+    /** Requires that status, log and receiver come to agree. */
+    private void settle() {
+        long endNanos = simulation.cluster.nanos() + LIMIT.toNanos();
+        Optional<String> difference;
+        do {
+            simulation.cluster.run(Duration.ofSeconds(3));
+            if (!isTracked()) {
+                return;
+            }
+            AlertLog log = of(leader().orElseThrow()).log();
+            difference = compareWithProblems(log).or(() -> compareNodes(log)).or(() -> compareWithReceiver(log));
+        } while (difference.isPresent() && simulation.cluster.nanos() < endNanos);
+        assertEquals("", difference.orElse(""));
+        simulation.trace.reached("alerts compared", true);
+        simulation.trace.reached("alert raised and cleared", !inbox.cleared.isEmpty());
+    }
+
+    private boolean isTracked() {
+        return simulation.running().stream().allMatch(this::tracksAlerts)
+                && leader().filter(host -> !has(host, ProblemCode.ALERTS_NOT_RECORDED))
+                        .isPresent()
+                && simulation.running().stream().anyMatch(this::canDeliver);
+    }
+
+    private boolean canDeliver(SimHost host) {
+        return hasReceiver(host) && !cannotSend.contains(host);
+    }
+
+    private boolean has(SimHost host, ProblemCode code) {
+        return of(host).status().problems().stream().anyMatch(each -> each.code() == code);
+    }
+
+    private Stream<Problem> problems() {
+        return simulation.running().stream()
+                .flatMap(host -> of(host).status().problems().stream()
+                        .filter(each -> AlertPolicy.of(each.code()).isOfNode() || leader().equals(Optional.of(host))))
+                .filter(each -> each.severity() != Severity.INFO);
+    }
+
+    /** A node that is away may still have the problems that only it knows. */
+    private Optional<String> compareWithProblems(AlertLog log) {
+        Set<AlertKey> open = keys(log.open().stream().map(each -> each.report().problem()));
+        boolean isFull = open.contains(SUMMARY) && open.size() > MAX_OPEN;
+        simulation.trace.reached("alerts beyond the limit", isFull);
+        Optional<String> missing = problems()
+                .filter(each -> AlertPolicy.of(each.code()).hold() == AlertPolicy.Hold.SHORT)
+                .filter(each -> AlertPolicy.of(each.code()).source() != AlertPolicy.Source.DIRECT)
+                .filter(each -> !isFull && !open.contains(AlertKey.of(each)))
+                .map(each -> "a problem without an alert: " + each)
+                .findFirst();
+        boolean isAnyAway = leader().orElseThrow().snapshot().status().nodes().size()
+                > simulation.running().size();
+        Set<AlertKey> present = keys(problems());
+        return missing.or(() -> log.openReports().stream()
+                .filter(each ->
+                        !present.contains(each.key()) && !(isFull && each.key().equals(SUMMARY)))
+                .filter(each ->
+                        !(isAnyAway && AlertPolicy.of(each.problem().code()).isOfNode()))
+                .map(each -> "an alert without a problem: " + each)
+                .findFirst());
+    }
+
+    private Optional<String> compareNodes(AlertLog log) {
+        return simulation.running().stream()
+                .filter(host -> !of(host).log().open().equals(log.open()))
+                .map(host -> "other open alerts on " + host)
+                .findFirst();
+    }
+
+    private Optional<String> compareWithReceiver(AlertLog log) {
+        Set<String> known = new TreeSet<>(inbox.open.keySet());
+        Set<String> open = log.open().stream().map(Alert::id).collect(Collectors.toCollection(TreeSet::new));
+        if (hasLostRecords) {
+            known.retainAll(open); // a cluster that has lost the position of the receiver cannot know what to clear
+        }
+        if (!known.equals(open)) {
+            return Optional.of("the receiver knows " + known + " instead of " + open);
+        }
+        Optional<String> undelivered = stored.values().stream()
+                .filter(each -> !inbox.hasGap && !(each.isOpen() ? inbox.raised : inbox.cleared).contains(each.id()))
+                .map(each -> "never delivered: " + each)
+                .findFirst();
+        return undelivered.or(() -> inbox.openDirect.entrySet().stream()
+                .filter(each -> each.getValue().isRunning() && !cannotSend.contains(each.getValue().host))
+                .map(each -> "the loss of the quorum was never cleared: " + each.getKey())
+                .findFirst());
+    }
+}

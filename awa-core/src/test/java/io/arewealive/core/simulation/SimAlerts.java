@@ -1,0 +1,96 @@
+package io.arewealive.core.simulation;
+
+import static io.arewealive.core.simulation.Simulation.MILLI;
+import static io.arewealive.core.simulation.Simulation.SECOND;
+
+import io.arewealive.core.alerts.AlertController;
+import io.arewealive.core.alerts.AlertRecords;
+import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.rules.AlertLog;
+import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The real controller of alerts in one process, with a receiver that can be slow, fail, or accept a message without saying so. */
+final class SimAlerts implements Receiver {
+    /** The problems that the status of this process has beside those of its state machine. */
+    final List<Problem> injected = new ArrayList<>();
+
+    private final NodeProcess process;
+    private final AlertWorld world;
+    private final AlertController controller;
+    private boolean isAwake;
+
+    SimAlerts(AlertWorld world, NodeProcess process, boolean hasReceiver) {
+        this.world = world;
+        this.process = process;
+        controller =
+                new AlertController(process.context, this::status, hasReceiver ? List.of(this) : List.of(), this::wake);
+        process.after(0, this::tickRegularly);
+    }
+
+    private void tickRegularly() {
+        tick();
+        process.after(SECOND, this::tickRegularly);
+    }
+
+    private void wake() {
+        if (!isAwake) {
+            isAwake = true;
+            process.after(MILLI, () -> {
+                isAwake = false;
+                tick();
+            });
+        }
+    }
+
+    /** A node of an earlier version has no controller. */
+    private void tick() {
+        if (!process.work.isClosed && world.tracksAlerts(process.host)) {
+            controller.tick();
+        }
+    }
+
+    ClusterStatus status() {
+        ClusterStatus status = process.host.snapshot().status();
+        List<Problem> problems = new ArrayList<>(status.problems());
+        problems.addAll(injected);
+        problems.addAll(world.ofCluster);
+        problems.addAll(controller.problems());
+        return status.with(status.nodes(), problems);
+    }
+
+    AlertLog log() {
+        return AlertRecords.log(process.context.records().snapshot());
+    }
+
+    @Override
+    public String name() {
+        return "ops";
+    }
+
+    @Override
+    public Severity minimum() {
+        return Severity.WARNING;
+    }
+
+    @Override
+    public void send(Notice notice, Consumer<Result> then) {
+        boolean fails = world.isReceiverDown || world.cannotSend.contains(process.host);
+        boolean arrives = !fails || (world.isReceiverDown && world.random.nextInt(4) == 0);
+        process.after(world.random.nextLong(Plan.any(world.random, 20, 20, 3_000) * MILLI), () -> {
+            if (arrives) {
+                world.inbox.receive(notice, process);
+            }
+            process.after(
+                    5 * MILLI,
+                    () -> then.accept(
+                            new Result(!fails, Optional.of("it is down").filter(any -> fails))));
+        });
+    }
+}

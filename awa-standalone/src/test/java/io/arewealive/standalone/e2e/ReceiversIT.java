@@ -1,0 +1,131 @@
+package io.arewealive.standalone.e2e;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import io.arewealive.testkit.WebhookServer;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three servers with a webhook, and with a mail receiver for critical alerts. */
+class ReceiversIT {
+    private final GreenMail smtp = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    private final List<String> expected = new ArrayList<>();
+
+    @AutoClose
+    private final WebhookServer chat = new WebhookServer();
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void start() {
+        smtp.start();
+    }
+
+    @AfterEach
+    void stop() {
+        smtp.stop();
+    }
+
+    private Boxes cluster() {
+        return Boxes.of(home, 3, box -> {
+            try {
+                Path file = Files.writeString(
+                        box.withoutDatabase().directory().resolve("awa.properties"),
+                        String.join(
+                                "\n",
+                                "awa.receivers.chat.kind=webhook",
+                                "awa.receivers.chat.url=" + chat.url(),
+                                "awa.receivers.night.kind=mail",
+                                "awa.receivers.night.severity=critical",
+                                "awa.receivers.night.url=smtp://127.0.0.1:"
+                                        + smtp.getSmtp().getPort(),
+                                "awa.receivers.night.from=awa@example.com",
+                                "awa.receivers.night.to=ops@example.com"));
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    private void awaitAlert(String alert) {
+        expected.add(alert);
+        await(alert).atMost(Box.LONGEST).until(() -> chat.alerts().size() >= expected.size());
+        assertEquals(expected, chat.alerts());
+    }
+
+    /** The first server is the Raft leader, and the one that sends. */
+    @Test
+    void lossOfTheSendingServerIsOneAlarmAndOneRecovery() throws Exception {
+        try (Boxes cluster = cluster()) {
+            chat.setFailing(true);
+            Box.Result refused = cluster.box(2).runInOwnProcess("receivers", "test", "chat");
+            assertEquals(1, refused.code(), refused::toString);
+            assertTrue(
+                    refused.err().contains("db-2 cannot deliver to chat: 127.0.0.1 answered 503"), refused::toString);
+            assertFalse(refused.err().contains("secret"));
+            chat.setFailing(false);
+            assertEquals(
+                    0,
+                    cluster.box(2).runInOwnProcess("receivers", "test", "chat").code());
+            awaitAlert("cleared test receiver chat");
+
+            cluster.box(1).kill9();
+            awaitAlert("raised node-offline db-1");
+            cluster.restore();
+            awaitAlert("cleared node-offline db-1");
+
+            await().atMost(Box.LONGEST).until(() -> smtp.getReceivedMessages().length >= 2);
+            MimeMessage[] mails = smtp.getReceivedMessages();
+            assertEquals(2, mails.length);
+            assertTrue(mails[0].getSubject().startsWith("AWA awa, critical: db-1: offline"), mails[0].getSubject());
+            assertTrue(mails[1].getSubject().startsWith("AWA awa, cleared: db-1: offline"), mails[1].getSubject());
+            assertEquals(mails[0].getMessageID(), mails[1].getHeader("In-Reply-To", ""));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void restartsRaiseNothingAndTheLossOfTheQuorumIsOneAlarm() throws Exception {
+        try (Boxes cluster = cluster()) {
+            for (int number = 1; number <= 3; number++) {
+                assertEquals(0, cluster.box(number).stop());
+                cluster.restore();
+            }
+
+            cluster.box(1).signal("STOP");
+            cluster.box(2).signal("STOP");
+            try {
+                awaitAlert("raised no-quorum cluster");
+            } finally {
+                cluster.box(1).signal("CONT");
+                cluster.box(2).signal("CONT");
+            }
+            awaitAlert("cleared no-quorum cluster");
+
+            cluster.box(3).kill9();
+            awaitAlert("raised node-offline db-3");
+            assertEquals(0, cluster.box(1).awa("maintenance", "on", "db-3").code());
+            awaitAlert("cleared node-offline db-3");
+            assertEquals("muted", chat.field(3, "reason"));
+        }
+    }
+}
