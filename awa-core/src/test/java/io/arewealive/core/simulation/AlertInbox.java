@@ -48,12 +48,11 @@ final class AlertInbox {
             summary.transitions().forEach(this::apply);
             if (!summary.isComplete()) {
                 open.clear();
-                summary.open().stream()
-                        .filter(each -> !cleared.contains(each.id()))
-                        .forEach(each -> {
-                            raised.add(each.id());
-                            open.put(each.id(), each);
-                        });
+                for (Alert alert : summary.open()) {
+                    cleared.remove(alert.id()); // a restore can bring an alert back
+                    raised.add(alert.id());
+                    open.put(alert.id(), alert);
+                }
             }
         } else if (notice instanceof Notice.Transition transition && isDirect(transition.alert())) {
             trace.reached("alert without a quorum", true);
