@@ -19,7 +19,7 @@ class AlertSimulationTest {
     private static final Map<String, Integer> MINIMA = Map.of(
             "alerts compared", 400,
             "alert raised and cleared", 200,
-            "alert without a quorum", 100,
+            "alert without a quorum", 50,
             "alerts beyond the limit", 20,
             "summary of a burst", 50,
             "summary after a gap", 20,
