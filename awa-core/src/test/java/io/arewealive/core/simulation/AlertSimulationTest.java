@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -28,11 +29,11 @@ class AlertSimulationTest {
     private final Long replayed = Long.getLong("test.alerts.seed");
     private final Trace.Detail detail = replayed == null ? Trace.Detail.NONE : Trace.Detail.EVENTS;
 
-    private LongStream seeds(int count) {
+    private LongStream seeds(int count, Predicate<Plan> isSuitable) {
         return replayed != null
                 ? LongStream.of(replayed)
                 : LongStream.iterate(1, seed -> seed + 1)
-                        .filter(seed -> Plan.of(seed).size() <= 5)
+                        .filter(seed -> Plan.of(seed).size() <= 5 && isSuitable.test(Plan.of(seed)))
                         .limit(count);
     }
 
@@ -41,7 +42,7 @@ class AlertSimulationTest {
         int count = Integer.getInteger("test.alerts.seeds", Effort.of(8, 150));
         var states = new RareStates(MINIMA);
         List<String> violations = new ArrayList<>();
-        seeds(count).forEach(seed -> {
+        seeds(count, any -> true).forEach(seed -> {
             var world = new AlertWorld(seed, detail);
             try {
                 world.runFaults();
@@ -58,8 +59,7 @@ class AlertSimulationTest {
 
     @Test
     void restartsAndScalingRaiseNothing() {
-        seeds(Integer.getInteger("test.alerts.seeds", Effort.of(8, 100)))
-                .filter(seed -> Plan.of(seed).size() >= 3 && Plan.of(seed).protocol() == Protocol.VERSION)
+        seeds(Effort.of(4, 40), plan -> plan.size() >= 3 && plan.protocol() == Protocol.VERSION)
                 .forEach(seed -> {
                     var world = new AlertWorld(seed, detail);
                     Simulation simulation = world.simulation;

@@ -78,11 +78,24 @@ final class AlertWorld {
                 () -> {
                     simulation.progress.check();
                     isReceiverDown = false;
+                    injectLastingProblems();
                     settle();
                     ofCluster.clear();
                     controllers.values().forEach(each -> each.injected.clear());
                     settle();
                 });
+    }
+
+    /** Most of the problems of nodes have ended with their processes by now. */
+    private void injectLastingProblems() {
+        ofCluster.add(new Problem(ProblemCode.SEVERAL_MASTERS, Severity.CRITICAL, "last", "it is broken", "mend it"));
+        simulation.running().stream().findFirst().ifPresent(host -> {
+            of(host).injected
+                    .add(new Problem(ProblemCode.HOOK_FAILED, Severity.WARNING, "last", "it fails", "mend it"));
+            if (isOnAllNodes && simulation.running().size() > 1 && cannotSend.isEmpty()) {
+                cannotSend.add(host);
+            }
+        });
     }
 
     private void disturb() {
