@@ -168,7 +168,7 @@ public final class AlertController {
         Optional<Position> position = records.find(POSITIONS, name);
         Optional<ReceiverState.Stored> stored = log.flatMap(
                 each -> position.map(known -> new ReceiverState.Stored(each, status.epoch(), known, before.size())));
-        state.next(direct.log(), before.stream().noneMatch(direct::hasWitnessed), stored, now)
+        state.next(direct.log(), before.stream().noneMatch(direct::wasOnlineAtRaise), stored, now)
                 .ifPresent(notice -> receiver.send(notice, result -> report(() -> sent(state, result))));
         log.flatMap(each -> position.isEmpty() ? Optional.of(Position.initial(each, status.epoch())) : state.unstored())
                 .ifPresent(next -> write(

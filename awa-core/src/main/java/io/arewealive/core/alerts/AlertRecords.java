@@ -66,10 +66,7 @@ public final class AlertRecords {
 
     /** An operator may have deleted the head. */
     private static AlertLog headOf(List<Alert> alerts) {
-        long last = alerts.stream()
-                .mapToLong(each -> each.end().map(Alert.End::number).orElse(each.number()))
-                .max()
-                .orElse(0);
+        long last = alerts.stream().mapToLong(Alert::lastNumber).max().orElse(0);
         return new AlertLog(last, last, List.of());
     }
 

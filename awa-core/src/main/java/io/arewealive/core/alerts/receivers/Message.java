@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What every kind of receiver is told.
+ * The content of a message, for every kind of receiver.
  *
  * @param headline words of AWA alone, such as {@code critical} or {@code cleared}
  * @param reason why the alert was cleared

@@ -18,7 +18,7 @@ public record Alert(String id, long number, Report report, Optional<End> end) {
     }
 
     /** Returns the number of its latest transition. */
-    long lastNumber() {
+    public long lastNumber() {
         return end.map(End::number).orElse(number);
     }
 

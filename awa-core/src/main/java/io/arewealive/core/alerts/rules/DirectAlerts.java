@@ -29,7 +29,7 @@ public final class DirectAlerts {
     private AlertLog log = AlertLog.EMPTY;
     private boolean hasHadQuorum;
     private String lastSharedId = "";
-    private final Set<NodeId> witnesses = new HashSet<>();
+    private final Set<NodeId> onlineAtRaise = new HashSet<>();
 
     /**
      * Evaluates the status.
@@ -44,8 +44,8 @@ public final class DirectAlerts {
         var observation = new Observation(problems(status, now.problems()), hold, now.nanos(), now.time());
         Changes changes = tracker.step(observation, List.of(), log.openReports());
         if (!changes.raised().isEmpty()) {
-            witnesses.clear();
-            online(status).forEach(node -> witnesses.add(node.id()));
+            onlineAtRaise.clear();
+            online(status).forEach(node -> onlineAtRaise.add(node.id()));
         }
         log = log.with(changes, now.time(), number -> newId(logEnd, now.time(), number))
                 .pruned(0, now.time());
@@ -105,7 +105,7 @@ public final class DirectAlerts {
     }
 
     /** Returns whether a node was online when the latest alert was raised. One that has come since knows nothing of it. */
-    public boolean hasWitnessed(NodeId node) {
-        return witnesses.contains(node);
+    public boolean wasOnlineAtRaise(NodeId node) {
+        return onlineAtRaise.contains(node);
     }
 }
