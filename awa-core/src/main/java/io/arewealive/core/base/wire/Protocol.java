@@ -58,8 +58,11 @@ public final class Protocol {
     /** From this version on, the Raft leader stores the open alerts for receivers, and each node the problems that only it knows. */
     public static final int ALERTS = 16;
 
+    /** From this version on, the stalls of a node that closely follow each other count once towards flapping. */
+    public static final int STALL_BURSTS = 17;
+
     /** The version of this software. */
-    public static final int VERSION = 16;
+    public static final int VERSION = 17;
 
     private Protocol() {}
 }

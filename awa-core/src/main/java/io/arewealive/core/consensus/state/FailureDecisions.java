@@ -1,7 +1,6 @@
 package io.arewealive.core.consensus.state;
 
 import io.arewealive.command.Refusal;
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.core.consensus.CommandResult;
@@ -86,7 +85,7 @@ public final class FailureDecisions {
                 node.name(),
                 node.lifetime() == Lifetime.PERMANENT ? Severity.CRITICAL : Severity.WARNING,
                 maintenances.isInMaintenance(node.id(), context.timeMillis()),
-                !context.isSupportedByAll(Protocol.STEADY_RESTARTS));
+                context::isSupportedByAll);
     }
 
     /**

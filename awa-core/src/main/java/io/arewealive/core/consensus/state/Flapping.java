@@ -12,6 +12,7 @@ import java.util.List;
  * <ol>
  *   <li>Flapping begins with the {@value #START_THRESHOLD}th change within the window: lost, back, lost, back, lost.
  *   <li>It ends when fewer than {@value #STOP_THRESHOLD} changes lie within the window.
+ *   <li>A stall within two minutes of the previous change is not counted. A JVM that starts under a CPU limit stalls several times.
  * </ol>
  *
  * <p>Immutable.
@@ -24,6 +25,7 @@ public record Flapping(boolean flapping, List<Long> changes) {
     public static final Duration WINDOW = Duration.ofMinutes(10);
     public static final int START_THRESHOLD = 5;
     static final int STOP_THRESHOLD = 2;
+    private static final Duration BURST = Duration.ofMinutes(2);
 
     /** A node without changes. */
     public static final Flapping NONE = new Flapping(false, List.of());
@@ -38,6 +40,16 @@ public record Flapping(boolean flapping, List<Long> changes) {
         kept.add(timeMillis);
         boolean now = flapping || kept.size() >= START_THRESHOLD;
         return new Flapping(now, kept.subList(Math.max(0, kept.size() - START_THRESHOLD), kept.size()));
+    }
+
+    /** Returns the history after the return from a stall: a loss that has raised no alert, of a process that kept running. */
+    Flapping withEndOfStall(long lossMillis, long timeMillis) {
+        int last = changes.size() - 1;
+        boolean isInBurst = !flapping
+                && last > 0
+                && changes.get(last) == lossMillis
+                && lossMillis - changes.get(last - 1) < BURST.toMillis();
+        return isInBurst ? new Flapping(false, changes.subList(0, last)) : withChange(timeMillis);
     }
 
     /** Returns whether the node was flapping and is stable by this time. */

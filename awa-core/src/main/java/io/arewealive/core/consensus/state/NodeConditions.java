@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.state;
 
+import java.util.function.IntPredicate;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
@@ -78,10 +79,9 @@ public final class NodeConditions {
      *
      * @param lossSeverity severity of the event that reports its loss
      * @param inMaintenance whether it is in maintenance
-     * @param countsRestarts whether a clean stop and the return after it count as flapping, as they did before {@link
-     *     Protocol#STEADY_RESTARTS}
+     * @param isSupported whether all nodes support a version of the {@link Protocol}
      */
-    record Subject(NodeId id, String name, Severity lossSeverity, boolean inMaintenance, boolean countsRestarts) {}
+    record Subject(NodeId id, String name, Severity lossSeverity, boolean inMaintenance, IntPredicate isSupported) {}
 
     public Optional<NodeCondition> condition(NodeId id) {
         return Optional.ofNullable(nodes.get(id)).map(AlertState::standing);
@@ -133,12 +133,8 @@ public final class NodeConditions {
         before.filter(lost -> lost.isUnreachable() && to == NodeState.ONLINE)
                 .ifPresent(lost -> falseAlarms.returned(subject.id(), lost.awaySinceMillis(), timeMillis));
         boolean wasFlapping = isFlapping(subject.id());
-        Flapping flapping = flapping(subject.id());
-        boolean counts = from != NodeState.UNKNOWN && (from == NodeState.ONLINE || to == NodeState.ONLINE);
-        boolean isRestart = from == NodeState.LEFT || to == NodeState.LEFT;
-        if (counts && !subject.inMaintenance() && (subject.countsRestarts() || !isRestart)) {
-            flapping = flapping.withChange(timeMillis);
-        }
+        Flapping flapping = before.map(last -> flappingAfter(subject, last, to, timeMillis))
+                .orElse(Flapping.NONE);
         boolean held = to == NodeState.OFFLINE && !flapping.flapping() && !subject.inMaintenance();
         long away = before.filter(b -> b.state() != NodeState.ONLINE)
                 .map(NodeCondition::awaySinceMillis)
@@ -155,6 +151,19 @@ public final class NodeConditions {
                 to == NodeState.ONLINE
                         ? returnAlert(subject, before, condition)
                         : stateAlert(subject, from, condition, Severity.INFO));
+    }
+
+    private Flapping flappingAfter(Subject subject, NodeCondition before, NodeState to, long timeMillis) {
+        Flapping flapping = flapping(subject.id());
+        NodeState from = before.state();
+        boolean counts = from != NodeState.UNKNOWN && (from == NodeState.ONLINE || to == NodeState.ONLINE);
+        boolean isRestart = from == NodeState.LEFT || to == NodeState.LEFT;
+        if (!counts || subject.inMaintenance() || (isRestart && subject.isSupported().test(Protocol.STEADY_RESTARTS))) {
+            return flapping;
+        }
+        return before.isUnreachable() && !before.isReported() && subject.isSupported().test(Protocol.STALL_BURSTS)
+                ? flapping.withEndOfStall(before.sinceMillis(), timeMillis)
+                : flapping.withChange(timeMillis);
     }
 
     private Alert flappingAlert(Subject subject, NodeState from, NodeCondition condition) {

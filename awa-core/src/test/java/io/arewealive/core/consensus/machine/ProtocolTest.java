@@ -198,6 +198,22 @@ class ProtocolTest {
         assertEquals(flaps, state.failureDecisions().alarms().isFlapping(restarted));
     }
 
+    @ParameterizedTest
+    @CsvSource({"16, unreachable, true", "17, unreachable, false", "17, process ended, true"})
+    void burstOfStallsIsNoFlapping(int version, String reason, boolean flaps) {
+        var state = new ClusterState(LocalCluster.CLUSTER);
+        NodeId node = LocalCluster.id(1);
+        apply(state, new Command.Edit(new TableEdit.Announce(LocalCluster.node(1))));
+        apply(state, new Command.SetProtocol(node, version));
+
+        for (int i = 0; i < 6; i++) {
+            apply(state, new Command.FailureDecision(node, NodeState.ONLINE, ""));
+            apply(state, new Command.FailureDecision(node, NodeState.OFFLINE, reason));
+        }
+
+        assertEquals(flaps, state.failureDecisions().alarms().isFlapping(node));
+    }
+
     private static LocalCluster startThree(long seed) {
         var cluster = new LocalCluster(seed);
         for (int i = 1; i <= 3; i++) {

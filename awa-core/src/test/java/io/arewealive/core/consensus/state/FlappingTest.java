@@ -31,6 +31,17 @@ class FlappingTest {
         assertEquals(steady, after(minutes).isSteady(now * MINUTE));
     }
 
+    @ParameterizedTest
+    @CsvSource({"11, false", "14, true"})
+    void stallsThatContinueBeyondABurstAreFlapping(int stalls, boolean flaps) {
+        Flapping flapping = Flapping.NONE;
+        for (long loss = 0; loss < stalls * 12_000L; loss += 12_000) {
+            flapping = flapping.withChange(loss).withEndOfStall(loss, loss + 1_000);
+        }
+
+        assertEquals(flaps, flapping.flapping());
+    }
+
     @Test
     void nodeThatDoesNotFlapCannotBecomeSteady() {
         assertFalse(Flapping.NONE.isSteady(MINUTE));
