@@ -119,7 +119,8 @@ class ReleaseSettingsIT {
             cluster.awaitConverged("a", "b");
             cluster.with("awa.min-instances", "2").with("awa.profile", "fast");
             Awa first = restart(cluster, port, "a");
-            awaiting().until(() -> ofProfile.count() == 1 && ofMinimum.count() == 1);
+            awaiting().until(() -> ofProfile.count() == 1);
+            assertEquals(0, ofMinimum.count(), "the rollout is in progress");
             assertEquals("0", shown(first, "awa.min-instances"));
 
             Awa second = restart(cluster, port, "b");

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Warns once of each cluster-wide setting of this node's configuration that has no effect. Called from the loop only. */
@@ -19,25 +20,30 @@ public final class IgnoredSettings {
     /** The last node of a rollout sees its values adopted within this time. */
     private static final long DELAY_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /** A value that is adopted once all nodes have it is no cause for a warning during a deployment. */
+    private static final long DEPLOYMENT_NANOS = Duration.ofMinutes(15).toNanos();
+
     private final AwaConfig config;
     private final LeaseTimes leases;
-    private final Set<String> changeable;
+    private final ReleaseValues changeable;
     private final Set<String> warned = new HashSet<>();
     private Optional<Map<String, String>> seen = Optional.empty();
     private boolean usedOwnLease;
     private boolean isDue;
     private long dueNanos;
+    private OptionalLong joinedNanos = OptionalLong.empty();
 
     public IgnoredSettings(AwaConfig config, LeaseTimes leases) {
         this.config = config;
         this.leases = leases;
-        this.changeable = ReleaseValues.of(config).changeable().values().keySet();
+        this.changeable = ReleaseValues.of(config).changeable();
     }
 
     public void update(NodeSnapshot snapshot, long nowNanos) {
         if (!snapshot.joined()) {
             return;
         }
+        joinedNanos = OptionalLong.of(joinedNanos.orElse(nowNanos));
         boolean usesOwnLease = leases.usesOwnLease(snapshot);
         if (!seen.equals(Optional.of(snapshot.settings())) || usesOwnLease != usedOwnLease) {
             seen = Optional.of(snapshot.settings());
@@ -48,6 +54,11 @@ public final class IgnoredSettings {
             isDue = false;
             Map<String, String> ignored = ClusterSettings.overridden(config, snapshot.settings());
             ignored.keySet().removeIf(key -> usesOwnLease && key.equals(LeaseTimes.KEY));
+            long deployedNanos = joinedNanos.getAsLong() + DEPLOYMENT_NANOS;
+            if (deployedNanos - nowNanos > 0 && ignored.keySet().removeAll(awaitingAdoption(snapshot))) {
+                isDue = true;
+                dueNanos = deployedNanos;
+            }
             warned.retainAll(ignored.keySet());
             ignored.forEach((key, effective) -> {
                 if (warned.add(key)) {
@@ -55,6 +66,15 @@ public final class IgnoredSettings {
                 }
             });
         }
+    }
+
+    private Set<String> awaitingAdoption(NodeSnapshot snapshot) {
+        return snapshot.keys()
+                .view()
+                .find(ReleaseValues.AGREED.key(""))
+                .flatMap(entry -> ReleaseValues.AGREED.find("", entry.value()))
+                .map(changeable::changedSince)
+                .orElse(changeable.values().keySet());
     }
 
     private void warn(String key, String effective) {
@@ -65,7 +85,7 @@ public final class IgnoredSettings {
                 key,
                 own,
                 effective,
-                changeable.contains(key) ? ", and adopts only a new value that all nodes have" : "",
+                changeable.values().containsKey(key) ? ", and adopts only a new value that all nodes have" : "",
                 Wording.COMMANDS.name(Remedies.changeSetting(key, own)));
     }
 }
