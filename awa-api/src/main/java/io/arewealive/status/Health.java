@@ -29,7 +29,7 @@ public enum Health {
         return status.synced() ? OK : WARNING;
     }
 
-    /** A node whose own window ends later does not show that of the cluster. */
+    /** A node with a window of its own may not show that of the cluster. */
     private static boolean isAllInMaintenance(ClusterStatus status) {
         return status.nodes().stream().allMatch(node -> node.maintenance().isPresent())
                 && (status.nodes().stream()

@@ -61,6 +61,12 @@ public final class Protocol {
     /** From this version on, the stalls of a node that closely follow each other count once towards flapping. */
     public static final int STALL_BURSTS = 17;
 
+    /** From this version on, a node publishes the events of alerts, and delivers events in turn with the others. Earlier ones ignore the records. */
+    public static final int ALERT_EVENTS = 17;
+
+    /** From this version on, a new maintenance window of a node is independent of that of the cluster. */
+    public static final int INDEPENDENT_MAINTENANCE = 17;
+
     /** The version of this software. */
     public static final int VERSION = 17;
 

@@ -53,6 +53,7 @@ public final class ClusterState {
     private static final int FORMAT = 5;
     private static final int MAX_SETTINGS = 1_000;
     private static final int PROTOCOLS = 1;
+    private static final int INDEPENDENT_WINDOWS = 2;
 
     /**
      * The effects of one applied entry.
@@ -465,9 +466,10 @@ public final class ClusterState {
                 (w, e) -> e.getValue().write(w.uuid(e.getKey().value())));
         Consumer<WireWriter> keys = kv.capture();
         Map<NodeId, Integer> known = new TreeMap<>(protocols);
+        List<NodeId> independent = failureDecisions.maintenances().independent();
         return () -> {
             keys.accept(out);
-            writeOptionalParts(out, known);
+            writeOptionalParts(out, known, independent);
             return out.toBytes();
         };
     }
@@ -507,21 +509,28 @@ public final class ClusterState {
      * Writes the parts that were added after the first version. An empty part is omitted, so that nodes that do not support it can read the
      * snapshot: a part has content only after a command that all nodes support.
      */
-    private static void writeOptionalParts(WireWriter out, Map<NodeId, Integer> protocols) {
+    private static void writeOptionalParts(WireWriter out, Map<NodeId, Integer> protocols, List<NodeId> independent) {
         if (!protocols.isEmpty()) {
             out.u8(PROTOCOLS)
                     .list(
                             protocols.entrySet(),
                             (w, e) -> w.uuid(e.getKey().value()).i32(e.getValue()));
         }
+        if (!independent.isEmpty()) {
+            out.u8(INDEPENDENT_WINDOWS).list(independent, (w, node) -> w.uuid(node.value()));
+        }
     }
 
     private void readOptionalPart(WireReader in) {
         int number = in.u8();
-        if (number != PROTOCOLS) {
-            throw new WireException("unknown part " + number + " in a snapshot");
+        switch (number) {
+            case PROTOCOLS ->
+                in.list(NodeTableState.MAX_NODES, r -> Map.entry(new NodeId(r.uuid()), r.i32()))
+                        .forEach(e -> protocols.put(e.getKey(), e.getValue()));
+            case INDEPENDENT_WINDOWS ->
+                in.list(NodeTableState.MAX_NODES, r -> new NodeId(r.uuid()))
+                        .forEach(failureDecisions.maintenances()::makeIndependent);
+            default -> throw new WireException("unknown part " + number + " in a snapshot");
         }
-        in.list(NodeTableState.MAX_NODES, r -> Map.entry(new NodeId(r.uuid()), r.i32()))
-                .forEach(e -> protocols.put(e.getKey(), e.getValue()));
     }
 }

@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.state;
 
 import io.arewealive.command.Refusal;
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.core.consensus.CommandResult;
@@ -120,6 +121,9 @@ public final class FailureDecisions {
             return refused;
         }
         maintenances.begin(wanted.node(), context.timeMillis(), wanted.forMillis(), context.author(), wanted.reason());
+        wanted.node()
+                .filter(any -> context.isSupportedByAll(Protocol.INDEPENDENT_MAINTENANCE))
+                .ifPresent(maintenances::makeIndependent);
         String until =
                 Instant.ofEpochMilli(context.timeMillis() + wanted.forMillis()).toString();
         String why = wanted.reason().isEmpty() ? "" : ": " + wanted.reason();
@@ -136,13 +140,15 @@ public final class FailureDecisions {
         if (refused.isPresent()) {
             return refused;
         }
-        if (node.isPresent() && maintenances.ofCluster(context.timeMillis()).isPresent()) {
+        if (node.isPresent()
+                && !maintenances.isIndependent(node.get())
+                && maintenances.ofCluster(context.timeMillis()).isPresent()) {
             return Optional.of(CommandResult.refused(
                     Refusal.INVALID,
                     context.table().version(),
                     context.nameOf(node.get()) + " is in maintenance with the whole cluster; end that with --all"));
         }
-        if (maintenances.end(node)) {
+        if (maintenances.end(node, context.timeMillis())) {
             maintenanceEnded(context, node);
             addEvent(
                     context,

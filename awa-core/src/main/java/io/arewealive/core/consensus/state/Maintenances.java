@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The maintenance windows of single nodes and of the whole cluster. Part of the replicated state: deterministic, without a clock. Called
@@ -20,6 +22,10 @@ import java.util.TreeMap;
 public final class Maintenances {
 
     private final Map<NodeId, Window> nodes = new TreeMap<>();
+
+    /** The nodes whose windows neither yield to that of the cluster nor end with it. Those that earlier versions have begun do both. */
+    private final Set<NodeId> independent = new TreeSet<>();
+
     private Optional<Window> cluster = Optional.empty();
 
     private record Window(long sinceMillis, long untilMillis, String author, String reason) {
@@ -43,15 +49,17 @@ public final class Maintenances {
     }
 
     /**
-     * Returns the maintenance window that applies to a node at this time. If both the node and the whole cluster have one, the longer one
-     * applies.
+     * Returns the maintenance window that applies to a node at this time. If both the node and the whole cluster have one, that of the
+     * node applies if it is independent or longer.
      */
     public Optional<MaintenanceWindow> of(NodeId node, long timeMillis) {
         Optional<Window> own = Optional.ofNullable(nodes.get(node)).filter(window -> window.isActive(timeMillis));
         Optional<Window> whole = cluster.filter(window -> window.isActive(timeMillis));
-        boolean ownIsLonger = own.isPresent()
-                && (whole.isEmpty() || own.get().untilMillis() > whole.get().untilMillis());
-        return ownIsLonger
+        boolean isOwn = own.isPresent()
+                && (whole.isEmpty()
+                        || isIndependent(node)
+                        || own.get().untilMillis() > whole.get().untilMillis());
+        return isOwn
                 ? own.map(window -> window.toPublicWindow(false))
                 : whole.map(window -> window.toPublicWindow(true));
     }
@@ -65,20 +73,41 @@ public final class Maintenances {
         return of(node, timeMillis).isPresent();
     }
 
+    /** Returns whether a node has a window that can be ended during that of the cluster. */
+    public boolean isIndependent(NodeId node) {
+        return independent.contains(node);
+    }
+
+    /** Marks the window of a node as independent. */
+    void makeIndependent(NodeId node) {
+        independent.add(node);
+    }
+
+    List<NodeId> independent() {
+        return List.copyOf(independent);
+    }
+
     /** Starts a maintenance window, or replaces the existing one. Without a node, it applies to the whole cluster. */
     void begin(Optional<NodeId> node, long timeMillis, long forMillis, String author, String reason) {
         var window = new Window(timeMillis, timeMillis + forMillis, author, reason);
         node.ifPresentOrElse(id -> nodes.put(id, window), () -> cluster = Optional.of(window));
     }
 
-    /** Ends the maintenance of a node, or all maintenance if there is no node. Returns whether there was any. */
-    boolean end(Optional<NodeId> node) {
+    /**
+     * Ends the maintenance of a node. Without a node it ends that of the cluster or, if there is none, those of all nodes. Returns whether there was
+     * any.
+     */
+    boolean end(Optional<NodeId> node, long timeMillis) {
         if (node.isPresent()) {
+            independent.remove(node.get());
             return nodes.remove(node.get()) != null;
         }
-        boolean any = cluster.isPresent() || !nodes.isEmpty();
+        boolean any = !isEmpty();
+        if (ofCluster(timeMillis).isEmpty()) {
+            independent.clear();
+        }
         cluster = Optional.empty();
-        nodes.clear();
+        nodes.keySet().retainAll(independent);
         return any;
     }
 
@@ -90,7 +119,7 @@ public final class Maintenances {
                 expired.add(Optional.of(id));
             }
         });
-        expired.forEach(id -> nodes.remove(id.orElseThrow()));
+        expired.forEach(id -> forget(id.orElseThrow()));
         if (cluster.filter(window -> !window.isActive(timeMillis)).isPresent()) {
             cluster = Optional.empty();
             expired.add(Optional.empty());
@@ -111,6 +140,7 @@ public final class Maintenances {
 
     void forget(NodeId node) {
         nodes.remove(node);
+        independent.remove(node);
     }
 
     void write(WireWriter out) {

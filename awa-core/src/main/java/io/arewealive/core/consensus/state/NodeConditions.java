@@ -1,6 +1,5 @@
 package io.arewealive.core.consensus.state;
 
-import java.util.function.IntPredicate;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /**
  * Records the leader's failure decisions on the nodes, and determines which of them cause alerts. A decision takes effect immediately;
@@ -133,8 +133,8 @@ public final class NodeConditions {
         before.filter(lost -> lost.isUnreachable() && to == NodeState.ONLINE)
                 .ifPresent(lost -> falseAlarms.returned(subject.id(), lost.awaySinceMillis(), timeMillis));
         boolean wasFlapping = isFlapping(subject.id());
-        Flapping flapping = before.map(last -> flappingAfter(subject, last, to, timeMillis))
-                .orElse(Flapping.NONE);
+        Flapping flapping =
+                before.map(last -> flappingAfter(subject, last, to, timeMillis)).orElse(Flapping.NONE);
         boolean held = to == NodeState.OFFLINE && !flapping.flapping() && !subject.inMaintenance();
         long away = before.filter(b -> b.state() != NodeState.ONLINE)
                 .map(NodeCondition::awaySinceMillis)
@@ -158,10 +158,14 @@ public final class NodeConditions {
         NodeState from = before.state();
         boolean counts = from != NodeState.UNKNOWN && (from == NodeState.ONLINE || to == NodeState.ONLINE);
         boolean isRestart = from == NodeState.LEFT || to == NodeState.LEFT;
-        if (!counts || subject.inMaintenance() || (isRestart && subject.isSupported().test(Protocol.STEADY_RESTARTS))) {
+        if (!counts
+                || subject.inMaintenance()
+                || (isRestart && subject.isSupported().test(Protocol.STEADY_RESTARTS))) {
             return flapping;
         }
-        return before.isUnreachable() && !before.isReported() && subject.isSupported().test(Protocol.STALL_BURSTS)
+        return before.isUnreachable()
+                        && !before.isReported()
+                        && subject.isSupported().test(Protocol.STALL_BURSTS)
                 ? flapping.withEndOfStall(before.sinceMillis(), timeMillis)
                 : flapping.withChange(timeMillis);
     }

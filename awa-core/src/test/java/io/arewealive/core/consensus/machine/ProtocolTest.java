@@ -199,6 +199,26 @@ class ProtocolTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"16, false", "17, true"})
+    void onlyAWindowThatBeganAfterTheUpgradeIsIndependent(int version, boolean isIndependent) {
+        var state = new ClusterState(LocalCluster.CLUSTER);
+        NodeId node = LocalCluster.id(1);
+        apply(state, new Command.Edit(new TableEdit.Announce(LocalCluster.node(1))));
+        apply(state, new Command.SetProtocol(node, version));
+        apply(state, new Command.BeginMaintenance(Optional.of(node), 60_000, ""));
+        apply(state, new Command.SetProtocol(node, Protocol.VERSION));
+        apply(state, new Command.BeginMaintenance(Optional.empty(), 600_000, ""));
+
+        ClusterState restored = ClusterState.restore(state.snapshot());
+        var windows = restored.failureDecisions().maintenances();
+        assertEquals(
+                !isIndependent,
+                windows.of(node, state.timeMillis()).orElseThrow().wholeCluster());
+        apply(restored, new Command.EndMaintenance(Optional.of(node)));
+        assertTrue(windows.of(node, state.timeMillis()).orElseThrow().wholeCluster());
+    }
+
+    @ParameterizedTest
     @CsvSource({"16, unreachable, true", "17, unreachable, false", "17, process ended, true"})
     void burstOfStallsIsNoFlapping(int version, String reason, boolean flaps) {
         var state = new ClusterState(LocalCluster.CLUSTER);

@@ -286,19 +286,27 @@ class QuietTest {
     }
 
     @Test
-    void singleNodeCannotLeaveClusterMaintenance() {
+    void singleNodeCannotLeaveClusterMaintenanceButHasOneOfItsOwn() {
         maintain(Optional.empty(), Duration.ofMinutes(5), "");
 
         var refused = assertInstanceOf(Outcome.Refused.class, maintain(Optional.of(id(victim)), Duration.ZERO, ""));
 
         assertEquals("n3 is in maintenance with the whole cluster; end that with --all", refused.message());
-        maintain(Optional.of(id(victim)), Duration.ofMinutes(9), "");
+        maintain(Optional.of(id(victim)), Duration.ofMinutes(3), "");
         cluster.run(Duration.ofSeconds(1));
+        assertFalse(statusOf(victim).maintenance().orElseThrow().wholeCluster());
         assertEquals(
-                Set.of("it ends automatically, or with: awa maintenance off --all"),
+                Set.of(
+                        "it ends automatically, or with: awa maintenance off --all",
+                        "it ends automatically, or with: awa maintenance off n3"),
                 cluster.host(viewer).snapshot().status().problems().stream()
                         .map(Problem::remedy)
                         .collect(Collectors.toSet()));
+        maintain(Optional.empty(), Duration.ZERO, "");
+        cluster.run(Duration.ofSeconds(1));
+        assertEquals(Optional.empty(), statusOf(viewer).maintenance());
+        assertTrue(statusOf(victim).maintenance().isPresent());
+
         maintain(Optional.empty(), Duration.ZERO, "");
         cluster.run(Duration.ofSeconds(1));
         assertEquals(Optional.empty(), statusOf(victim).maintenance());

@@ -110,7 +110,9 @@ public final class MaintenanceGroup extends Group {
                         + " node).")
         private @Nullable String node;
 
-        @Option(names = "--all", description = "The whole cluster; with off, also every single node.")
+        @Option(
+                names = "--all",
+                description = "The whole cluster; with off, every single node if the cluster is not in maintenance.")
         private boolean all;
 
         TargetCommand(Shell shell) {

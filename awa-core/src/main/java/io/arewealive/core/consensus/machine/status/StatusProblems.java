@@ -321,6 +321,10 @@ public final class StatusProblems {
                             "",
                             window,
                             clusterWindow.isPresent()
+                                            && !context.state()
+                                                    .failureDecisions()
+                                                    .maintenances()
+                                                    .isIndependent(node.id())
                                     ? Remedies.endClusterMaintenance()
                                     : Remedies.endMaintenance(node.name()))));
         }
