@@ -91,8 +91,12 @@ final class Controllers {
         this.checks = closing.add(checks(allowed, probeTypes, probeContext, resources));
         var definitions = new ServiceDefinitions(threads, config, probeTypes, probeContext);
         var scheduled = new ScheduledChecks(checks, threads, config.identity().host());
-        this.services = closing.add(
-                new ServiceMonitor(threads, definitions.of(config), List.of(definitions, scheduled), context));
+        this.services = closing.add(new ServiceMonitor(
+                threads,
+                definitions.of(config),
+                List.of(definitions, scheduled),
+                ServiceDefinitions.mayStop(config),
+                context));
         this.executor = closing.add(new ActionExecutor(threads, services::find, context));
         var workers = new Workers(failover.leaderships(), context, resources.events());
         WorkerSettings.of(config).forEach(worker -> workers.add(worker.name(), new ProgramWorker(worker, exec)));

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads the definitions of monitored services and instances from the configuration and from the key-value store. */
@@ -53,6 +54,13 @@ final class ServiceDefinitions implements DefinitionSource {
         this.context = probeContext;
         this.defaultInterval =
                 Units.duration(config.setting("awa.heartbeat.interval").orElse(DEFAULT_INTERVAL));
+    }
+
+    /** Returns whether the machine with a name may stop without a request. */
+    static Predicate<String> mayStop(AwaConfig config) {
+        List<String> names = List.of(
+                config.setting("awa.heartbeat.may-stop").orElse("").strip().split("\\s*,\\s*", -1));
+        return name -> names.contains(name) || names.contains("*");
     }
 
     /** Returns the definitions in the configuration of this node. */

@@ -2,14 +2,17 @@ package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.sun.net.httpserver.HttpServer;
 import io.arewealive.Awa;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.heartbeat.Finding;
+import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.Service;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.testkit.Ports;
@@ -23,6 +26,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -103,6 +107,49 @@ class UnsteadyServicesIT {
                 .startAll(Ports.free(), "a")) {
             awaitProblem(cluster.node("a"), "WARNING machine-down unknown.*no-such-program.*");
         }
+    }
+
+    @Test
+    void machineThatStopsByItselfIsAWarningUntilItsStopIsRequested(@TempDir Path files) throws IOException {
+        Path runs = Files.createFile(files.resolve("runs"));
+        TestCluster machines = cluster().with("awa.heartbeat.may-stop", "other, nightly");
+        for (String name : List.of("nightly", "off", "vm")) {
+            machines.with("awa.machines." + name + ".ip", "127.0.0.9")
+                    .with("awa.machines." + name + ".probe", "command")
+                    .with("awa.machines." + name + ".command", "true")
+                    .with("awa.machines." + name + ".interval", "1s")
+                    .with("awa.machines." + name + ".retries", "0")
+                    .with("awa.machines." + name + ".stop", "true")
+                    .with("awa.machines." + name + ".status", name.equals("off") ? "false" : "test -e " + runs);
+        }
+        try (var cluster = machines.startAll(Ports.free(), "a")) {
+            Awa awa = cluster.node("a");
+            awaitMachines(awa, StateCode.RUNNING, StateCode.STOPPED, StateCode.RUNNING);
+
+            Files.delete(runs);
+
+            awaitMachines(awa, StateCode.STOPPED, StateCode.STOPPED, StateCode.STOPPED);
+            assertEquals(List.of("instance vm"), subjectsOfMachineDown(awa));
+            awa.command("{\"level\":\"instances\",\"command\":{\"action\":\"stop\",\"group\":\"vm\"}}");
+            awaiting()
+                    .until(() -> awa.status().sections().of(Section.ACTIONS).isEmpty()
+                            && subjectsOfMachineDown(awa).isEmpty());
+        }
+    }
+
+    private static void awaitMachines(Awa awa, StateCode... states) {
+        awaiting()
+                .until(() -> awa.status().sections().of(Section.INSTANCES).stream()
+                        .map(InstanceStatus::code)
+                        .toList()
+                        .equals(List.of(states)));
+    }
+
+    private static List<String> subjectsOfMachineDown(Awa awa) {
+        return awa.status().problems().stream()
+                .filter(each -> each.code() == ProblemCode.MACHINE_DOWN)
+                .map(Problem::subject)
+                .toList();
     }
 
     @ParameterizedTest

@@ -46,6 +46,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -65,6 +66,7 @@ public final class ServiceMonitor implements AutoCloseable {
 
     private final Threads threads;
     private final ControllerContext context;
+    private final Predicate<String> mayStop;
     private final Set<String> configured;
     private final Map<String, ServiceDefinition> added = new ConcurrentHashMap<>();
     private final Map<String, DefinitionSource> sources = new ConcurrentHashMap<>();
@@ -88,13 +90,16 @@ public final class ServiceMonitor implements AutoCloseable {
      *
      * @param definitions the definitions in this node's settings
      * @param stored the sources of definitions in the store
+     * @param mayStop whether the machine with a name may stop without a request
      */
     public ServiceMonitor(
             Threads threads,
             List<ServiceDefinition> definitions,
             List<DefinitionSource> stored,
+            Predicate<String> mayStop,
             ControllerContext context) {
         this.threads = threads;
+        this.mayStop = mayStop;
         this.context = context;
         this.configured = definitions.stream().map(ServiceDefinition::key).collect(Collectors.toUnmodifiableSet());
         for (int i = 0; i < stored.size(); i++) {
@@ -410,8 +415,18 @@ public final class ServiceMonitor implements AutoCloseable {
             cause = RECENT_CAUSE; // the problem may be about to end
         }
         service.confirmed(code, before, cause.isPresent(), at);
+        boolean isUnexpected = definition.level() == Level.INSTANCES
+                && !mayStop.test(definition.name())
+                && before.isPresent()
+                && before.get().stopsUnexpectedly(code, cause);
         var moment = new CurrentState(
-                definition.level(), definition.name(), definition.info(), finding.get(), service.flapping(), at);
+                definition.level(),
+                definition.name(),
+                definition.info(),
+                finding.get(),
+                service.flapping(),
+                at,
+                isUnexpected);
         boolean isTold = definition.level() == Level.CHECKS ? code != StateCode.RUNNING : !isStartingUp(records, at);
         ServiceEvents.of(before, moment, isTold, cause)
                 .filter(events -> before.isEmpty()

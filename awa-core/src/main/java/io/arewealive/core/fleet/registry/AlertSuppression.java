@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.registry;
 
+import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.Level;
@@ -12,12 +13,23 @@ import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Determines why a problem of a service causes no alert. */
 public final class AlertSuppression {
+
+    private static final Duration REBOOT = Duration.ofMinutes(2);
+    private static final Set<StateCode> ANSWERS = Set.of(
+            StateCode.RUNNING,
+            StateCode.CERTIFICATE_ENDS,
+            StateCode.WRONG_ANSWER,
+            StateCode.REFUSED,
+            StateCode.STATEMENT_FAILED);
 
     private AlertSuppression() {}
 
@@ -49,7 +61,7 @@ public final class AlertSuppression {
                                         node.name().equals(LocalCheck.of(key).node()))
                                 .findFirst()
                                 .flatMap(AlertSuppression::cause)
-                        : node(host, status).or(() -> probers(key, host, snapshot, status)));
+                        : node(host, snapshot, status, now).or(() -> probers(key, host, snapshot, status)));
     }
 
     private static Optional<Instant> since(String key, RegistrySnapshot snapshot) {
@@ -105,13 +117,37 @@ public final class AlertSuppression {
     }
 
     /** Returns the cause if every node on the host is known to be away or in maintenance. */
-    private static Optional<String> node(String host, ClusterStatus status) {
+    private static Optional<String> node(String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
         List<NodeStatus> nodes = status.nodes().stream()
                 .filter(node -> ServiceHosts.isOf(node, host))
                 .toList();
         List<String> causes =
                 nodes.stream().flatMap(node -> cause(node).stream()).toList();
-        return causes.size() == nodes.size() ? causes.stream().findFirst() : Optional.empty();
+        boolean isOnlyAwaStopped =
+                nodes.stream().anyMatch(node -> isLongStopped(node, now)) && answers(host, snapshot, status);
+        return causes.size() == nodes.size() && !isOnlyAwaStopped
+                ? causes.stream().findFirst()
+                : Optional.empty();
+    }
+
+    /** Returns whether a node was stopped without maintenance, and for longer than the reboot of its host would explain. */
+    static boolean isLongStopped(NodeStatus node, Instant now) {
+        return node.maintenance().isEmpty()
+                && (node.state() == NodeState.LEFT
+                        ? node.since().plus(REBOOT).isBefore(now)
+                        : OfflineReason.of(node.reason()) == OfflineReason.DID_NOT_RETURN);
+    }
+
+    /** Returns whether an online node gets an answer from a service or machine on this host. */
+    private static boolean answers(String host, RegistrySnapshot snapshot, ClusterStatus status) {
+        return status.nodes().stream()
+                .filter(node -> node.state() == NodeState.ONLINE)
+                .flatMap(node ->
+                        Stream.ofNullable(snapshot.probers().get(node.id().toString())))
+                .flatMap(stored -> stored.record().stream())
+                .flatMap(prober -> prober.services().stream())
+                .flatMap(key -> record(key, snapshot).stream())
+                .anyMatch(record -> record.info().host().equalsIgnoreCase(host) && ANSWERS.contains(record.code()));
     }
 
     /** Returns the cause if all nodes that have the service are in maintenance, and either it is local to them, or none of them probes it. */

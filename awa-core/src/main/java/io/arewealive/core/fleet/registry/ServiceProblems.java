@@ -11,6 +11,7 @@ import io.arewealive.heartbeat.ActionStatus;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
@@ -52,7 +53,7 @@ public final class ServiceProblems {
                 .filter(service -> service.code() != StateCode.RUNNING)
                 .forEach(service -> problems.add(problem(
                         ProblemCode.SERVICE_DOWN,
-                        "service " + service.name(),
+                        SubjectKind.SERVICE.of(service.name()),
                         judged(service.code(), service.previous(), service.cause()),
                         service.problem(),
                         service.cause(),
@@ -65,7 +66,7 @@ public final class ServiceProblems {
                 .filter(instance -> instance.code() != StateCode.RUNNING && instance.code() != StateCode.STOPPED)
                 .forEach(instance -> problems.add(problem(
                         ProblemCode.MACHINE_DOWN,
-                        "instance " + instance.name(),
+                        SubjectKind.MACHINE.of(instance.name()),
                         judged(instance.code(), instance.previous(), instance.cause()),
                         instance.problem(),
                         instance.cause(),
@@ -78,7 +79,7 @@ public final class ServiceProblems {
                         check.code() != StateCode.NO_HEARTBEAT || check.since().isBefore(soon))
                 .forEach(check -> problems.add(problem(
                         ProblemCode.CHECK_FAILED,
-                        "check " + check.name() + " on " + check.node(),
+                        SubjectKind.ofCheck(check.subject()),
                         check.code(),
                         check.problem(),
                         check.cause(),
@@ -171,7 +172,7 @@ public final class ServiceProblems {
         return new Problem(
                 ProblemCode.ACTION_FAILED,
                 Severity.WARNING,
-                "action " + action.id(),
+                SubjectKind.ACTION.of(Long.toString(action.id())),
                 action.action() + " " + action.name() + " went wrong: "
                         + action.problem().orElse(""),
                 ActionType.find(action.action()).orElseThrow().remedy(action.id(), wording));

@@ -98,6 +98,7 @@ public final class ServiceRecords {
                     .put("flapping", service.flapping())
                     .put("first", service.monitoredSince())
                     .put("quiet", service.suppressed())
+                    .putIfSet("unexpected", service.hasStoppedUnexpectedly())
                     .put("previous", service.previous().map(StateCode::code))
                     .put("problem", service.problem()),
             fields -> new ServiceRecord(
@@ -113,7 +114,8 @@ public final class ServiceRecords {
                     fields.findText("problem"),
                     fields.flag("flapping"),
                     fields.time("first"),
-                    fields.flag("quiet", false)));
+                    fields.flag("quiet", false),
+                    fields.flag("unexpected", false)));
 
     private static final Map<Level, RecordType<ServiceRecord>> STATES_BY_LEVEL = Arrays.stream(Level.values())
             .collect(Collectors.toMap(Function.identity(), level -> STATES.below(level.key(""))));

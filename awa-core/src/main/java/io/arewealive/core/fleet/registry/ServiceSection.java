@@ -60,15 +60,17 @@ public final class ServiceSection {
     private record StatusInput(RegistrySnapshot page, boolean quorum, NodeId viewer, List<RelevantNode> nodes) {}
 
     /** The properties of a node that affect the status of services. */
-    private record RelevantNode(NodeId id, String name, String host, NodeState state, boolean inMaintenance) {
+    private record RelevantNode(
+            NodeId id, String name, String host, NodeState state, boolean inMaintenance, boolean isLongStopped) {
 
-        static RelevantNode of(NodeStatus node) {
+        static RelevantNode of(NodeStatus node, Instant now) {
             return new RelevantNode(
                     node.id(),
                     node.name(),
                     node.host(),
                     node.state(),
-                    node.maintenance().isPresent());
+                    node.maintenance().isPresent(),
+                    AlertSuppression.isLongStopped(node, now));
         }
     }
 
@@ -161,7 +163,7 @@ public final class ServiceSection {
                 page,
                 status.quorum(),
                 status.viewerId(),
-                status.nodes().stream().map(RelevantNode::of).toList());
+                status.nodes().stream().map(node -> RelevantNode.of(node, now)).toList());
         CachedStatus rows = last;
         if (!rows.isValidFor(input, now) || !page.actions().isEmpty()) {
             rows = rows(input, page.actionsSnapshot(status, now), status);
@@ -198,6 +200,7 @@ public final class ServiceSection {
                                 differences(actions.available()),
                                 ReachabilityProblems.of(actions.available(), records),
                                 UnreliableStates.flapping(records, page, status, actions.now()),
+                                UnreliableStates.stoppedUnexpectedly(records, page, status, actions.now()),
                                 UnreliableStates.localToSeveral(records, actions.available(), status.nodes()))
                         .flatMap(List::stream)
                         .toList());
@@ -225,6 +228,7 @@ public final class ServiceSection {
                 Optional.of("the first run has not finished yet"),
                 false,
                 since,
+                false,
                 false);
     }
 
@@ -301,7 +305,12 @@ public final class ServiceSection {
                         : Optional.of(unmonitoredReason(key, status)),
                 isKnown && record.code() == StateCode.RUNNING && step.isEmpty()
                         ? Optional.empty()
-                        : AlertSuppression.findCause(key, info.host(), page, status, actions.now()),
+                        : AlertSuppression.findCause(key, info.host(), page, status, actions.now())
+                                .or(() -> Optional.of("its known cause has ended, and it has not been probed since")
+                                        .filter(any -> isKnown
+                                                && step.isEmpty()
+                                                && record.suppressed()
+                                                && !record.flapping())),
                 actions(key, actions),
                 record.monitoredSince());
     }

@@ -5,6 +5,8 @@ import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
@@ -16,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The problems of services whose state can be "running" although they fail. */
+/** The problems of services and machines whose state looks normal although they fail. */
 final class UnreliableStates {
     /** The default kinds of the services whose probes certainly examine their host. A command may examine anything. */
     private static final Set<String> OF_THE_HOST = Set.of("tcp", "http", "ssh", "memcached", "redis", "process");
@@ -38,6 +40,26 @@ final class UnreliableStates {
                         subject(each.getKey()),
                         "it is flapping: it fails and recovers again and again",
                         "see its events and its own log; this problem ends when it has been stable for ten minutes"))
+                .toList();
+    }
+
+    /** A machine is usually stopped on purpose, and then it mutes its services. */
+    static List<Problem> stoppedUnexpectedly(
+            Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {
+        return records.entrySet().stream()
+                .filter(each -> status.quorum()
+                        && each.getValue().hasStoppedUnexpectedly()
+                        && each.getValue().code() == StateCode.STOPPED)
+                .filter(each -> AlertSuppression.findCause(
+                                each.getKey(), each.getValue().info().host(), page, status, now)
+                        .isEmpty())
+                .limit(ServiceProblems.MAX_PROBLEMS)
+                .map(each -> new Problem(
+                        ProblemCode.MACHINE_DOWN,
+                        Severity.WARNING,
+                        subject(each.getKey()),
+                        "it has stopped without a request",
+                        "start it, or request its stop; if a schedule stops it, name it in awa.heartbeat.may-stop"))
                 .toList();
     }
 
@@ -74,6 +96,11 @@ final class UnreliableStates {
     }
 
     private static String subject(String key) {
-        return Level.of(key).singular() + " " + Level.nameIn(key);
+        String name = Level.nameIn(key);
+        return switch (Level.of(key)) {
+            case SERVICES -> SubjectKind.SERVICE.of(name);
+            case INSTANCES -> SubjectKind.MACHINE.of(name);
+            case CHECKS -> SubjectKind.ofCheck(name);
+        };
     }
 }

@@ -34,9 +34,16 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
      * @param finding its confirmed state
      * @param flapping the result of flap detection
      * @param at the time
+     * @param hasStoppedUnexpectedly see {@link ServiceRecord#stopsUnexpectedly}
      */
     public record CurrentState(
-            Level level, String name, ServiceInfo info, Finding finding, Flapping flapping, Instant at) {}
+            Level level,
+            String name,
+            ServiceInfo info,
+            Finding finding,
+            Flapping flapping,
+            Instant at,
+            boolean hasStoppedUnexpectedly) {}
 
     /**
      * Returns the record and event to write; empty if nothing has changed.
@@ -57,7 +64,8 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                             now.finding().detail(),
                             false,
                             now.at(),
-                            cause.isPresent()),
+                            cause.isPresent(),
+                            false),
                     Optional.of(now)
                             .filter(any -> isNew)
                             .map(any -> notice(
@@ -99,7 +107,9 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
     private static Optional<ServiceEvents> changed(ServiceRecord stored, CurrentState now) {
         Optional<String> problem =
                 stored.code() == now.finding().code() ? now.finding().detail() : stored.problem();
-        return stored.info().equals(now.info()) && stored.problem().equals(problem)
+        return stored.info().equals(now.info())
+                        && stored.problem().equals(problem)
+                        && stored.hasStoppedUnexpectedly() == now.hasStoppedUnexpectedly()
                 ? Optional.empty()
                 : Optional.of(new ServiceEvents(
                         new ServiceRecord(
@@ -110,7 +120,8 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                                 problem,
                                 stored.flapping(),
                                 stored.monitoredSince(),
-                                stored.suppressed()),
+                                stored.suppressed(),
+                                now.hasStoppedUnexpectedly()),
                         Optional.empty()));
     }
 
@@ -128,7 +139,8 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                 now.finding().detail(),
                 now.flapping().flapping(),
                 stored.monitoredSince(),
-                isQuiet);
+                isQuiet,
+                now.hasStoppedUnexpectedly());
     }
 
     /** Returns the event for a resource that is no longer monitored. A check that succeeded causes none. */
@@ -165,7 +177,9 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
         }
         return new ClusterEventDraft(
                 now.level().event(),
-                cause.isPresent() || isNormal(now) ? Severity.INFO : severity(now),
+                cause.isPresent() || (isStoppedMachine(now) && !now.hasStoppedUnexpectedly())
+                        ? Severity.INFO
+                        : severity(now),
                 now.name(),
                 now.name()
                         + text
@@ -177,12 +191,13 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
 
     /** The start of flapping stands for all further failures, even if the service happens to run. */
     private static Severity severity(CurrentState now) {
-        Severity own = Severity.of(now.finding().code());
+        Severity own = isStoppedMachine(now)
+                ? Severity.WARNING
+                : Severity.of(now.finding().code());
         return own == Severity.INFO && now.flapping().flapping() ? Severity.WARNING : own;
     }
 
-    /** Stopped instances are normal; a service that is missing because of one is reported by itself. */
-    private static boolean isNormal(CurrentState now) {
+    private static boolean isStoppedMachine(CurrentState now) {
         return now.level() == Level.INSTANCES && now.finding().code() == StateCode.STOPPED;
     }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param flapping whether it changes so often that individual changes are not reported
  * @param monitoredSince when its monitoring began
  * @param suppressed whether the last event had a cause that suppresses alerts; another event is published when that cause ends
+ * @param hasStoppedUnexpectedly whether a machine has stopped without a known cause, and has not run since
  */
 public record ServiceRecord(
         ServiceInfo info,
@@ -24,12 +25,22 @@ public record ServiceRecord(
         Optional<String> problem,
         boolean flapping,
         Instant monitoredSince,
-        boolean suppressed) {
+        boolean suppressed,
+        boolean hasStoppedUnexpectedly) {
 
     /** Returns a copy with another role. */
     public ServiceRecord withRole(String role) {
         var changed = new ServiceInfo(info.kind(), info.mode(), role, info.cluster(), info.host());
-        return new ServiceRecord(changed, code, since, previous, problem, flapping, monitoredSince, suppressed);
+        return new ServiceRecord(
+                changed, code, since, previous, problem, flapping, monitoredSince, suppressed, hasStoppedUnexpectedly);
+    }
+
+    /** Returns whether a machine with this record has stopped unexpectedly if it is in this state now. It may pass through others on its way down. */
+    public boolean stopsUnexpectedly(StateCode now, Optional<String> cause) {
+        boolean hasRun = code == StateCode.RUNNING
+                || (code != StateCode.STOPPED && previous.equals(Optional.of(StateCode.RUNNING)));
+        return now != StateCode.RUNNING
+                && (hasStoppedUnexpectedly || (now == StateCode.STOPPED && hasRun && cause.isEmpty()));
     }
 
     public boolean responds() {

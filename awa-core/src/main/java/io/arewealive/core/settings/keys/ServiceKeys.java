@@ -15,6 +15,10 @@ public final class ServiceKeys {
                     ValueTypes.duration("1s", "1h"),
                     "Interval between the probes of a service that does not set its own.")
             .documentedDefault("10s");
+    static final KeySpec<List<String>> MAY_STOP = KeySpec.of(
+            "awa.heartbeat.may-stop",
+            ValueTypes.listOf(ValueTypes.text("the name of a machine")),
+            "Machines that stop without a request, such as by a schedule, so that this is no warning; * for all.");
     static final KeySpec<String> PROBE = KeySpec.of(
             SERVICES + "NAME.probe",
             ValueTypes.word(
@@ -173,6 +177,7 @@ public final class ServiceKeys {
                         ACTIONS.stream(),
                         Stream.of(
                                 DEFAULT_INTERVAL,
+                                MAY_STOP,
                                 PROBE,
                                 HOST,
                                 PORT,

@@ -262,6 +262,7 @@ class ActionsSnapshotTest {
                         Optional.empty(),
                         false,
                         NOON,
+                        false,
                         false));
     }
 

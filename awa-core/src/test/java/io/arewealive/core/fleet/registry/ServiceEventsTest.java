@@ -78,7 +78,7 @@ class ServiceEventsTest {
 
         stored = ServiceEvents.of(
                         stored,
-                        new CurrentState(Level.SERVICES, "node11", master, Finding.RUNNING, flapping, NOON),
+                        new CurrentState(Level.SERVICES, "node11", master, Finding.RUNNING, flapping, NOON, false),
                         false,
                         Optional.empty())
                 .map(ServiceEvents::record);
@@ -92,7 +92,7 @@ class ServiceEventsTest {
 
         ClusterEventDraft event = ServiceEvents.of(
                         stored,
-                        new CurrentState(Level.SERVICES, "node11", SERVICE_INFO, SILENT, flapping, NOON),
+                        new CurrentState(Level.SERVICES, "node11", SERVICE_INFO, SILENT, flapping, NOON, false),
                         false,
                         Optional.of("db-2 is offline"))
                 .flatMap(ServiceEvents::notice)
@@ -144,8 +144,8 @@ class ServiceEventsTest {
     }
 
     private void update(Finding finding, int second, boolean isNew) {
-        var state =
-                new CurrentState(Level.SERVICES, "node11", SERVICE_INFO, finding, flapping, NOON.plusSeconds(second));
+        var state = new CurrentState(
+                Level.SERVICES, "node11", SERVICE_INFO, finding, flapping, NOON.plusSeconds(second), false);
         ServiceEvents.of(stored, state, isNew, Optional.empty()).ifPresent(change -> {
             stored = ServiceRecords.STATES.find("service/node11", ServiceRecords.STATES.write(change.record()));
             assertEquals(change.record(), stored.orElseThrow());

@@ -41,6 +41,7 @@ class UnreliableStatesTest {
                         Optional.empty(),
                         false,
                         Instant.EPOCH,
+                        false,
                         false)));
         List<NodeStatus> nodes = List.of(node(network + 1), node(network + 2));
         List<Prober> probers = nodes.stream()
