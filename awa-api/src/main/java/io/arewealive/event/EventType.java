@@ -32,7 +32,7 @@ public enum EventType {
     MAINTENANCE("awa.maintenance", "Maintenance of a node or of the cluster began or ended."),
     /** A cluster-wide setting changed. */
     SETTING("awa.setting", "A cluster-wide setting changed."),
-    /** A node works with limitations, because its disk, store or clock fails; or, with the detail {@code job}, a job fails or recovers. */
+    /** With the detail {@code alert}, an alert was raised or cleared, that of a job also with {@code job}. Otherwise a node works with limitations. */
     DEGRADED("awa.degraded", "A node works with limitations, or a job fails or recovers."),
     /** This listener or this node has missed events. Read the current state again and continue from the number of this event. */
     RESYNC("awa.resync", "Events were missed; read the current state again and continue from this number.");

@@ -2,7 +2,11 @@ package io.arewealive.spi;
 
 import io.arewealive.Awa;
 import io.arewealive.config.Setting;
+import io.arewealive.event.AwaListener;
+import io.arewealive.event.EventStream;
 import io.arewealive.face.ServerTls;
+import io.arewealive.part.Registration;
+import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,6 +56,30 @@ public interface ExtensionContext extends ExtensionSettings {
      * report it, and the work is started again after a moment, until it returns or the thread is interrupted.
      */
     Thread thread(String name, Runnable work);
+
+    /**
+     * Delivers the cluster events that a receiver accepts, in order and at least once. Receivers of one name on several nodes count as one: the
+     * first online node sends, and the next one continues if it fails. A receiver that keeps failing is a problem in the status.
+     *
+     * <p>The receiver also gets events with the number 0: the loss of the quorum and its end, and after a gap one of the type {@code RESYNC},
+     * followed by the open alerts.
+     *
+     * <p>The default is for contexts that no node provides. It sends each cluster event once, while the instance is the Raft leader.
+     *
+     * @param name letters, digits and {@code ._-}
+     */
+    default Registration deliverTo(String name, EventReceiver receiver) {
+        AwaListener listener = event -> {
+            ClusterStatus status = awa().status();
+            if (event.stream() == EventStream.CLUSTER
+                    && status.leader().equals(Optional.of(status.viewer()))
+                    && receiver.accepts(event)) {
+                receiver.send(List.of(event), failure -> {});
+            }
+        };
+        awa().addListener(listener);
+        return () -> awa().removeListener(listener);
+    }
 
     /** Returns a view of a context of the former type, for code that calls an extension itself. */
     @SuppressWarnings("deprecation")

@@ -4,6 +4,7 @@ import io.arewealive.Awa;
 import io.arewealive.config.Setting;
 import io.arewealive.face.FaceContext;
 import io.arewealive.face.ServerTls;
+import io.arewealive.part.Registration;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +46,13 @@ record FormerContext(FaceContext former) implements ExtensionContext {
     @Override
     public void reportProblems(List<Problem> problems) {
         former.reportProblems(problems);
+    }
+
+    @Override
+    public Registration deliverTo(String name, EventReceiver receiver) {
+        return former instanceof ExtensionContext current
+                ? current.deliverTo(name, receiver)
+                : ExtensionContext.super.deliverTo(name, receiver);
     }
 
     @Override

@@ -74,7 +74,12 @@ final class AgentView implements AutoCloseable {
                 views);
         try {
             if (hasReceivers && unsent.isEmpty()) {
-                openNotifier(context, settings, new Notifier.Source(mib, views), identity, clock);
+                var sender = new Notifier.Sender(
+                        settings.address().host(),
+                        identity,
+                        settings.principals().users());
+                notifier = Optional.of(
+                        Notifier.open(context, new Notifier.Source(mib, views), sender, settings.receivers()));
             }
         } catch (RuntimeException | Error e) {
             close(); // otherwise the agent would outlive its node
@@ -82,33 +87,10 @@ final class AgentView implements AutoCloseable {
         }
     }
 
-    private void openNotifier(
-            ExtensionContext context,
-            SnmpSettings settings,
-            Notifier.Source source,
-            EngineIdentity identity,
-            InstantSource clock) {
-        var opened = Notifier.open(
-                awa,
-                source,
-                new Notifier.Sender(
-                        settings.address().host(),
-                        identity,
-                        settings.principals().users()),
-                settings.receivers(),
-                clock.instant(),
-                (name, work) -> context.thread("awa-snmp-" + name + "-" + node, work));
-        notifier = Optional.of(opened);
-        awa.addListener(opened);
-    }
-
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
-            notifier.ifPresent(each -> {
-                awa.removeListener(each);
-                each.close();
-            });
+            notifier.ifPresent(Notifier::close);
             shared.leave(cluster);
         }
     }

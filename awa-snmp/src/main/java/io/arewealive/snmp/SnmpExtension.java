@@ -17,7 +17,7 @@ public final class SnmpExtension implements NodeExtension {
         return "snmp";
     }
 
-    /** Returns true: a Raft leader must report the jobs and packages that fail while it stops, because no other node does. */
+    /** Returns true: the last node must report the jobs and packages that fail while it stops. */
     @Override
     public boolean staysOpenWhileStopping() {
         return true;

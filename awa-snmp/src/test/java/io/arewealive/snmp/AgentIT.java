@@ -109,7 +109,7 @@ class AgentIT {
             // node; 30 changes, 1 event, 1 leadership without a problem, 1 package, 1 service, 1 instance, 1 action, 1
             // check, 1 job, 1 problem, all codes
             assertEquals(
-                    18 + 3 * 12 - 5 + 30 * 9 + 7 + 6 + 9 + 12 + 9 + 8 + 8 + 8 + 5 + ProblemCode.values().length,
+                    18 + 3 * 12 - 5 + 30 * 9 + 10 + 6 + 9 + 12 + 9 + 8 + 8 + 8 + 5 + ProblemCode.values().length,
                     oids.size());
         }
     }

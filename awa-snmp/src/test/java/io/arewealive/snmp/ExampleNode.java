@@ -1,6 +1,7 @@
 package io.arewealive.snmp;
 
 import io.arewealive.config.Setting;
+import io.arewealive.event.AwaListener;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
@@ -9,6 +10,8 @@ import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
+import io.arewealive.part.Registration;
+import io.arewealive.spi.EventReceiver;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A {@link FakeAwa} with SNMP settings and a status that fills each table of the MIB. */
 final class ExampleNode extends FakeContext {
@@ -85,6 +89,30 @@ final class ExampleNode extends FakeContext {
         return this;
     }
 
+    /** Stands in for the delivery of a node: passes on the events of both streams, and repeats what has failed. */
+    @Override
+    public Registration deliverTo(String receiverName, EventReceiver receiver) {
+        var isOpen = new AtomicBoolean(true);
+        AwaListener listener = event -> {
+            if (receiver.accepts(event)) {
+                send(receiver, event, isOpen);
+            }
+        };
+        awa.addListener(listener);
+        return () -> {
+            isOpen.set(false);
+            awa.removeListener(listener);
+        };
+    }
+
+    private static void send(EventReceiver receiver, Event event, AtomicBoolean isOpen) {
+        receiver.send(List.of(event), failure -> {
+            if (failure.isPresent() && isOpen.get()) {
+                send(receiver, event, isOpen);
+            }
+        });
+    }
+
     ClusterStatus status() {
         return awa.status();
     }
@@ -112,7 +140,7 @@ final class ExampleNode extends FakeContext {
     }
 
     Event emit(EventStream stream, EventType type, Severity severity, String subject, Map<String, String> details) {
-        long number = awa.events().last(stream) + 1;
+        long number = stream == EventStream.LOCAL ? 0 : awa.events().last(stream) + 1;
         return awa.emit(new Event(stream, number, Instant.now(), type, severity, subject, subject + "!", details));
     }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.arewealive.config.ConfigException;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
+import io.arewealive.internal.AlertDetails;
 import io.arewealive.snmp.agent.EngineFile;
 import io.arewealive.snmp.agent.Subnet;
 import io.arewealive.status.Severity;
@@ -226,13 +227,11 @@ class TrapIT {
     }
 
     @Test
-    void sendsOnlyAsLeaderAndAppliesFilter() throws Exception {
+    void appliesFilter() throws Exception {
         awa.with("awa.snmp.trap.nms.events", "awa.leader");
         receive();
         try (var agent = new SnmpExtension().open(awa)) {
             nodeLost("web-2"); // excluded by the filter
-            leaderElected("web-3");
-            nodeLost("web-2");
             leaderElected("web-1");
 
             await("awaLeaderChanged");
@@ -245,14 +244,40 @@ class TrapIT {
     void reportsLossAndReturnOfQuorumOnce() throws Exception {
         receive();
         try (var agent = new SnmpExtension().open(awa)) {
-            awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.INFO, "cluster", Map.of("quorum", "false"));
-            awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.CRITICAL, "cluster", Map.of("quorum", "false"));
-            awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.INFO, "cluster", Map.of("quorum", "true"));
+            awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.CRITICAL, "cluster", alert("no-quorum", true));
+            awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.INFO, "cluster", alert("no-quorum", false));
 
             await("awaQuorumRegained");
             assertEquals(1, received("awaQuorumLost"), this::log);
             assertTrue(log().contains("awaEventNumber.0 = Counter64: 0"), this::log);
         }
+    }
+
+    @Test
+    void reportsAnyOtherAlertAndItsEndWithIdCodeAndRemedy() throws Exception {
+        receive();
+        try (var agent = new SnmpExtension().open(awa)) {
+            awa.emit(
+                    EventStream.CLUSTER,
+                    EventType.DEGRADED,
+                    Severity.CRITICAL,
+                    "web-2",
+                    alert("several-masters", true));
+            awa.emit(EventStream.CLUSTER, EventType.DEGRADED, Severity.INFO, "web-2", alert("several-masters", false));
+
+            await("awaAlertCleared");
+            assertEquals(1, received("awaAlertRaised"), this::log);
+            assertTrue(
+                    log().matches(
+                                    "(?s).*critical\\(3\\).*awaEventAlert.1 = STRING: id-7\\s.*awaEventAlertCode.1 = STRING: several-masters"
+                                            + ".*awaEventSubject.1 = STRING: it\\s.*awaEventRemedy.1 = STRING: mend it.*"),
+                    this::log);
+        }
+    }
+
+    private static Map<String, String> alert(String code, boolean isRaised) {
+        Optional<String> end = isRaised ? Optional.empty() : Optional.of("ended");
+        return new AlertDetails("id-7", code, Severity.CRITICAL, "it", "mend it", end, Optional.empty()).with(Map.of());
     }
 
     @Test

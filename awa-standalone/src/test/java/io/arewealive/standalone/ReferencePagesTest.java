@@ -102,7 +102,7 @@ class ReferencePagesTest {
         var text = new StringBuilder("\n| hold | known to | codes |\n|---|---|---|\n");
         codes.forEach((policy, words) -> text.append("| " + describe(policy) + " | " + words + " |\n"));
 
-        assertGenerated("receivers.md", text.toString());
+        assertGenerated("alerts.md", text.toString());
     }
 
     private static String describe(AlertPolicy policy) {
@@ -114,6 +114,7 @@ class ReferencePagesTest {
         };
         return switch (policy.hold()) {
             case NEVER -> "no alert | ";
+            case NONE -> "none | " + source;
             case SHORT -> "`awa.notify.hold` | " + source;
             default -> policy.hold().with(Duration.ZERO).toMinutes() + " minutes | " + source;
         };

@@ -1,19 +1,16 @@
 package io.arewealive.core.alerts;
 
 import static io.arewealive.core.alerts.AlertRecords.NODES;
-import static io.arewealive.core.alerts.AlertRecords.POSITIONS;
 
-import io.arewealive.command.Outcome;
-import io.arewealive.command.Refusal;
-import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.AlertPolicy;
 import io.arewealive.core.alerts.rules.AlertTracker;
+import io.arewealive.core.alerts.rules.AlertWriter;
+import io.arewealive.core.alerts.rules.Announcements;
 import io.arewealive.core.alerts.rules.Changes;
 import io.arewealive.core.alerts.rules.DirectAlerts;
 import io.arewealive.core.alerts.rules.NodeReports;
 import io.arewealive.core.alerts.rules.Observation;
-import io.arewealive.core.alerts.rules.Position;
-import io.arewealive.core.alerts.rules.ReceiverState;
+import io.arewealive.core.alerts.rules.OwnAlerts;
 import io.arewealive.core.alerts.rules.Report;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.step.NodeSnapshot;
@@ -21,69 +18,60 @@ import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.event.Event;
-import io.arewealive.kv.KvWrite;
-import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
-import io.arewealive.status.NodeState;
-import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Executes the rules of alerts on one node. It has no thread: one caller at a time calls {@link #tick}, at least once in {@link #INTERVAL}.
+ * Executes the rules of alerts on one node. It has no thread: one caller at a time calls {@link #evaluate} once in {@link #INTERVAL}, and {@link
+ * #deliver} when it is woken.
  *
- * <p>Each node stores the problems that only it knows. The Raft leader merges them with its own view into the log of alerts, from which the nodes
- * with a receiver deliver. All nodes measure the holds, so that a new leader continues them.
+ * <p>Each node stores the problems that only it knows. The {@link AlertWriter} merges them with its own view into the log of alerts, and publishes
+ * an event for each transition. The nodes with a receiver deliver from these. All nodes measure the holds, so that a new writer continues them.
  */
 public final class AlertController {
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_OPEN = 100;
-    private static final int MAX_OF_NODE = 16;
-    private static final Duration WARM_UP = Duration.ofSeconds(30);
 
     private final ControllerContext context;
     private final Supplier<ClusterStatus> source;
-    private final Runnable wake;
-    private final Map<Receiver, ReceiverState> receivers = new LinkedHashMap<>();
+    private final Supplier<List<Receiver>> receivers;
     private final AlertTracker ofCluster =
             new AlertTracker(policy -> policy.source() == AlertPolicy.Source.CLUSTER, MAX_OPEN, Duration.ZERO);
-    private final AlertTracker ofNode = new AlertTracker(AlertPolicy::isOfNode, MAX_OF_NODE, WARM_UP);
+    private final OwnAlerts ofNode = new OwnAlerts();
     private final DirectAlerts direct = new DirectAlerts();
-    private final LeaderWrites leaderWrites = new LeaderWrites();
-    private final AlertingProblems own = new AlertingProblems();
-
-    /** What is being written; each has at most one result in {@link #results}, and so has each receiver. */
-    private final Set<String> writing = new HashSet<>();
-
-    private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
+    private final AlertWrites writes = new AlertWrites();
+    private final AlertStore store;
+    private final Deliveries deliveries;
+    private boolean isOutdated;
+    private boolean isLeaving;
     private volatile List<Problem> problems = List.of();
 
     /**
      * Creates the controller.
      *
-     * @param source returns the complete status
-     * @param wake has {@link #tick} called soon; called on any thread
+     * @param source returns the status with the problems that this node observes
+     * @param receivers returns those that this node has now
+     * @param wake has {@link #deliver} called soon; called on any thread
      */
     public AlertController(
-            ControllerContext context, Supplier<ClusterStatus> source, List<Receiver> receivers, Runnable wake) {
+            ControllerContext context,
+            Supplier<ClusterStatus> source,
+            Supplier<List<Receiver>> receivers,
+            Runnable wake) {
         this.context = context;
         this.source = source;
-        this.wake = wake;
-        receivers.forEach(each -> this.receivers.put(each, new ReceiverState(each.minimum(), nanos())));
+        this.receivers = receivers;
+        this.store = new AlertStore(context, wake);
+        this.deliveries = new Deliveries(context, store, direct, wake);
     }
 
     /** Returns why alerts do not reach the receivers. Thread-safe. */
@@ -91,37 +79,47 @@ public final class AlertController {
         return problems;
     }
 
-    /** Makes and executes the decisions that are due. */
-    public void tick() {
-        for (Runnable result = results.poll(); result != null; result = results.poll()) {
-            result.run();
-        }
+    /** Raises and clears what is due, and then delivers. */
+    public void evaluate() {
         NodeSnapshot snapshot = context.snapshot().get();
         ClusterStatus status = source.get();
-        RecordSnapshot records = context.records().snapshot();
         Duration hold = ReplicatedSettings.of(snapshot.settings()).notifyHold();
-        var now = new Observation(status.problems(), hold, nanos(), context.clusterTime());
+        var now = new Observation(status.problems(), hold, context.nanos().getAsLong(), context.clusterTime());
+        isOutdated = status.problems().stream().anyMatch(each -> each.code() == ProblemCode.STATUS_OUTDATED);
         direct.step(status, now, logEnd(snapshot));
-        boolean isSupported = own.areAllUpgraded(status, now.nanos());
-        Optional<AlertLog> log = Optional.empty();
-        if (isSupported && snapshot.joined() && records.isComplete() && isCurrent(status)) {
-            log = Optional.of(AlertRecords.log(records));
-            track(records, status, log.get(), now);
-        } else {
-            ofCluster.cannotTell();
-            ofNode.cannotTell();
-        }
-        for (var each : receivers.entrySet()) {
-            deliver(each.getKey(), each.getValue(), records, status, log, now);
-        }
-        problems = Stream.concat(own.ofRecording(now.nanos()), failedReceivers(now.nanos()))
-                .toList();
+        currentRecords(snapshot)
+                .filter(any -> status.quorum())
+                .ifPresentOrElse(records -> track(records, status, now), () -> {
+                    ofCluster.cannotTell();
+                    ofNode.cannotStore(now);
+                });
+        deliver();
     }
 
-    private Stream<Problem> failedReceivers(long nanos) {
-        return receivers.entrySet().stream()
-                .flatMap(each -> each.getValue().failure(nanos).stream()
-                        .map(cause -> AlertingProblems.ofReceiver(each.getKey().name(), cause)));
+    /** Sends to the receivers what they lack. */
+    public void deliver() {
+        NodeSnapshot snapshot = context.snapshot().get();
+        deliveries.step(receivers.get(), snapshot, currentRecords(snapshot));
+        problems =
+                Stream.concat(store.problem().stream(), deliveries.problems()).toList();
+    }
+
+    /**
+     * Evaluates for a node that is about to leave. It raises its own alerts itself, because its reports may be deleted with its row.
+     *
+     * @return whether a write or a message is pending, after which this should be called again
+     */
+    public boolean evaluateBeforeLeaving() {
+        isLeaving = true;
+        evaluate();
+        return store.isWriting() || deliveries.isSending();
+    }
+
+    private Optional<RecordSnapshot> currentRecords(NodeSnapshot snapshot) {
+        ClusterStatus status = snapshot.status();
+        return snapshot.joined() && status.quorum() && status.synced() && !isOutdated
+                ? Optional.of(context.records().snapshot()).filter(RecordSnapshot::isComplete)
+                : Optional.empty();
     }
 
     private static String logEnd(NodeSnapshot snapshot) {
@@ -131,93 +129,35 @@ public final class AlertController {
         return DirectAlerts.logEnd(last, snapshot.log().status().applied());
     }
 
-    private static boolean isCurrent(ClusterStatus status) {
-        return status.quorum()
-                && status.synced()
-                && status.problems().stream().noneMatch(each -> each.code() == ProblemCode.STATUS_OUTDATED);
-    }
-
-    private void track(RecordSnapshot records, ClusterStatus status, AlertLog log, Observation now) {
+    private void track(RecordSnapshot records, ClusterStatus status, Observation now) {
         NodeReports stored = AlertRecords.ofNode(records, status.viewerId());
         var next = new NodeReports(
-                receivers.keySet().stream().map(Receiver::name).toList(),
-                ofNode.step(now, List.of(), stored.reports()).applyTo(stored.reports()));
+                receivers.get().stream().map(Receiver::name).toList(), ofNode.step(now, stored.reports()));
         if (!next.equals(stored)) {
             String id = status.viewerId().toString();
-            write(NODES.key(id), List.of(NODES.writeAt(records.revision(NODES, id), id, next)));
+            store.write(NODES.key(id), new Change(NODES.writeAt(records.revision(NODES, id), id, next)));
         }
         // The reports of a node that is away remain, because nothing shows that its problems have ended.
         List<Report> held = status.nodes().stream()
                 .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
                 .toList();
-        Changes changes = ofCluster.step(now, held, log.openReports());
-        if (status.leader().equals(Optional.of(status.viewer())) && records.hasAny(POSITIONS)) {
-            write(AlertRecords.HEAD.key(""), leaderWrites.next(records, status, log, changes, now));
+        Changes changes = ofCluster.step(now, held, AlertRecords.log(records).openReports());
+        if (AlertWriter.isViewer(status)) {
+            write(records, status, changes, now);
+        } else if (isLeaving) {
+            List<Report> own = changes.raised().stream()
+                    .filter(each -> each.node().equals(Optional.of(status.viewer()))
+                            && !changes.cleared().containsKey(each.key()))
+                    .toList();
+            if (!own.isEmpty()) {
+                write(records, status, new Changes(Map.of(), own), now);
+            }
         }
     }
 
-    private void deliver(
-            Receiver receiver,
-            ReceiverState state,
-            RecordSnapshot records,
-            ClusterStatus status,
-            Optional<AlertLog> log,
-            Observation now) {
-        String name = receiver.name();
-        List<NodeId> before = sendersBefore(name, records, status);
-        Optional<Position> position = records.find(POSITIONS, name);
-        Optional<ReceiverState.Stored> stored = log.flatMap(
-                each -> position.map(known -> new ReceiverState.Stored(each, status.epoch(), known, before.size())));
-        state.next(direct.log(), before.stream().noneMatch(direct::wasOnlineAtRaise), stored, now)
-                .ifPresent(notice -> receiver.send(notice, result -> report(() -> sent(state, result))));
-        log.flatMap(each -> position.isEmpty() ? Optional.of(Position.initial(each, status.epoch())) : state.unstored())
-                .ifPresent(next -> write(
-                        POSITIONS.key(name),
-                        List.of(POSITIONS.writeAt(records.revision(POSITIONS, name), name, next))));
-    }
-
-    private static List<NodeId> sendersBefore(String receiver, RecordSnapshot records, ClusterStatus status) {
-        return status.nodes().stream()
-                .filter(node -> node.state() == NodeState.ONLINE)
-                .takeWhile(node -> !node.id().equals(status.viewerId()))
-                .map(NodeStatus::id)
-                .filter(node -> AlertRecords.ofNode(records, node).receivers().contains(receiver))
-                .toList();
-    }
-
-    private void sent(ReceiverState state, Receiver.Result result) {
-        if (result.isDelivered()) {
-            state.delivered(result.failure(), nanos());
-        } else {
-            state.failed(result.failure().orElse(""), nanos());
-        }
-    }
-
-    /** Each write has a condition, and is derived again from the records in the next tick, so its outcome may be unknown. */
-    private void write(String what, List<KvWrite> writes) {
-        if (writes.isEmpty() || !writing.add(what)) {
-            return;
-        }
-        context.store()
-                .submit(
-                        new Change(writes, List.of()).firstTransaction(),
-                        WRITE_TIMEOUT,
-                        outcome -> results.add(() -> written(what, outcome)));
-    }
-
-    private void written(String what, Outcome outcome) {
-        writing.remove(what);
-        if (outcome instanceof Outcome.Refused refused && refused.reason() == Refusal.FULL) {
-            own.refused(refused.message(), nanos());
-        }
-    }
-
-    private void report(Runnable result) {
-        results.add(result);
-        wake.run();
-    }
-
-    private long nanos() {
-        return context.nanos().getAsLong();
+    /** The events are read last, so that they are no older than the problems. */
+    private void write(RecordSnapshot records, ClusterStatus status, Changes changes, Observation now) {
+        var earlier = new Announcements(context.snapshot().get().clusterEvents());
+        store.write(AlertRecords.HEAD.key(""), writes.next(records, status, earlier, changes, now));
     }
 }

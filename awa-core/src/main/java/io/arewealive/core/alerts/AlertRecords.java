@@ -2,6 +2,7 @@ package io.arewealive.core.alerts;
 
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertLog;
+import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.alerts.rules.EndReason;
 import io.arewealive.core.alerts.rules.NodeReports;
 import io.arewealive.core.alerts.rules.Position;
@@ -10,7 +11,6 @@ import io.arewealive.core.records.RecordBuilder;
 import io.arewealive.core.records.RecordFields;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
-import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
@@ -19,21 +19,18 @@ import io.arewealive.status.Severity;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The records below {@code awa/alerts/}. */
 public final class AlertRecords {
-    private static final String RECEIVERS_DIRECTORY = "alerts/receivers/";
 
-    /** The common beginning of the keys of {@link #POSITIONS}. As a constant, it can be used without loading this class. */
-    public static final String RECEIVERS_PREFIX = KvKeys.OWN + RECEIVERS_DIRECTORY;
+    /** By name of a receiver of alerts; written by the node that has delivered. */
+    static final RecordType<Position> POSITIONS = positions("alerts/receivers/");
 
-    /** By name of the receiver; written by the node that has delivered. Alerts are tracked while there is one. */
-    static final RecordType<Position> POSITIONS = RecordType.in(
-            RECEIVERS_DIRECTORY,
-            (position, out) -> out.put("epoch", position.epoch()).put("number", position.number()),
-            in -> new Position(in.number("epoch"), in.number("number")));
+    /** The same for a receiver of events. */
+    static final RecordType<Position> EVENT_POSITIONS = positions("alerts/events/");
 
     /** By id of the node; written by that node. */
     static final RecordType<NodeReports> NODES = RecordType.in(
@@ -44,16 +41,23 @@ public final class AlertRecords {
                     in.texts("receivers"),
                     in.objects("reports").stream().map(AlertRecords::report).toList()));
 
-    /** By id of the alert; written by the Raft leader. */
+    /** By id of the alert; written by the {@link AlertWriter}. */
     static final RecordType<Alert> ALERTS = RecordType.in("alerts/log/", AlertRecords::write, AlertRecords::alert);
 
-    /** The log without its alerts. Each change of the log depends on the revision of this record, so two leaders cannot both make one. */
+    /** The log without its alerts. Each change of the log depends on the revision of this record, so two writers cannot both make one. */
     static final RecordType<AlertLog> HEAD = RecordType.in(
             "alerts/head",
             (log, out) -> out.put("last", log.last()).put("dropped", log.dropped()),
             in -> new AlertLog(in.number("last"), in.number("dropped"), List.of()));
 
     private AlertRecords() {}
+
+    private static RecordType<Position> positions(String directory) {
+        return RecordType.in(
+                directory,
+                (position, out) -> out.put("epoch", position.epoch()).put("number", position.number()),
+                in -> new Position(in.number("epoch"), in.number("number")));
+    }
 
     /** Returns the stored log. */
     public static AlertLog log(RecordSnapshot records) {
@@ -91,12 +95,6 @@ public final class AlertRecords {
         return writes;
     }
 
-    /** Returns the writes that delete all records of a type, unless one changes meanwhile. */
-    static Stream<KvWrite> deletions(RecordSnapshot records, RecordType<?> type) {
-        return records.all(type).entrySet().stream()
-                .map(each -> type.deleteAt(each.getValue().revision(), each.getKey()));
-    }
-
     private static void write(Alert alert, RecordBuilder out) {
         write(alert.report(), out.put("number", alert.number()));
         alert.end()
@@ -124,7 +122,8 @@ public final class AlertRecords {
                 .put("subject", problem.subject())
                 .put("message", problem.message())
                 .put("remedy", problem.remedy())
-                .put("since", report.since());
+                .put("since", report.since())
+                .putIfSet("node", report.node().orElse(""));
     }
 
     /** A node of a later version may report a code that this one does not know. */
@@ -141,6 +140,7 @@ public final class AlertRecords {
                         in.text("subject"),
                         in.text("message"),
                         in.text("remedy")),
-                in.time("since"));
+                in.time("since"),
+                Optional.of(in.text("node", "")).filter(node -> !node.isEmpty()));
     }
 }

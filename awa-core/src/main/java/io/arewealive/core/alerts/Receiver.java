@@ -1,5 +1,6 @@
 package io.arewealive.core.alerts;
 
+import io.arewealive.core.alerts.rules.EventBacklog;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.status.Severity;
 import java.util.Optional;
@@ -20,6 +21,11 @@ public interface Receiver {
 
     /** Returns the lowest severity that it asks for. */
     Severity minimum();
+
+    /** Returns which cluster events it gets in place of the stored alerts; empty if it gets those. */
+    default Optional<EventBacklog.Filter> events() {
+        return Optional.empty();
+    }
 
     /** Sends a notice, and returns immediately. The result is passed on exactly once, on any thread. */
     void send(Notice notice, Consumer<Result> then);

@@ -2,9 +2,11 @@ package io.arewealive.core.failover;
 
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.controller.ControllerContext;
-import io.arewealive.core.failover.leadership.ProblemAlerts;
+import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.event.EventType;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +25,9 @@ record UnfinishedWork(List<String> leaderships, List<String> jobs, List<String> 
     private static final Duration WRITE_TIMEOUT = Duration.ofMillis(250);
     private static final int MAX_NAMED = 5;
 
+    /** An event needs a write. This condition always holds, because no leadership has that name. */
+    private static final KvWrite NO_CHANGE = new KvWrite.RequireRevision(LeadershipController.holderKey("-"), 0);
+
     /** Logs a warning for each, and publishes one event if there is a quorum. */
     void report(String node, ControllerContext context) throws InterruptedException {
         List<String> all = new ArrayList<>();
@@ -39,15 +44,17 @@ record UnfinishedWork(List<String> leaderships, List<String> jobs, List<String> 
         String named = String.join(", ", all.subList(0, Math.min(all.size(), MAX_NAMED)))
                 + (all.size() > MAX_NAMED ? " and other work" : "");
         var written = new CountDownLatch(1);
-        ProblemAlerts.publish(
-                context,
-                new ClusterEventDraft(
-                        EventType.DEGRADED,
-                        Severity.WARNING,
-                        node,
-                        node + " closes with unfinished work: " + named,
-                        Map.of("unfinished", named)),
-                outcome -> written.countDown());
+        var event = new ClusterEventDraft(
+                EventType.DEGRADED,
+                Severity.WARNING,
+                node,
+                node + " closes with unfinished work: " + named,
+                Map.of("unfinished", named));
+        context.store()
+                .submit(
+                        new Command.WriteAndPublish(NO_CHANGE, List.of(event)),
+                        WRITE_TIMEOUT,
+                        outcome -> written.countDown());
         boolean unused = written.await(WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -17,8 +17,10 @@ import io.arewealive.core.settings.MissingModules;
 import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.face.FaceContext;
 import io.arewealive.face.ServerTls;
+import io.arewealive.part.Registration;
 import io.arewealive.show.FailureText;
 import io.arewealive.spi.ApplicationStart;
+import io.arewealive.spi.EventReceiver;
 import io.arewealive.spi.ExtensionContext;
 import io.arewealive.spi.NodeExtension;
 import io.arewealive.status.Problem;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -65,11 +68,12 @@ final class ManagementInterfaces implements AutoCloseable {
             AwaProvider.Plan plan,
             Optional<ServerTls> tls,
             StatusAssembler statusAssembler,
-            Threads threads)
+            Threads threads,
+            BiFunction<String, EventReceiver, Registration> receivers)
             implements ExtensionContext, FaceContext {
 
         Context with(AwaConfig changed) {
-            return new Context(interfaceName, awa, changed, plan, tls, statusAssembler, threads);
+            return new Context(interfaceName, awa, changed, plan, tls, statusAssembler, threads, receivers);
         }
 
         @Override
@@ -109,14 +113,25 @@ final class ManagementInterfaces implements AutoCloseable {
         }
 
         @Override
+        public Registration deliverTo(String name, EventReceiver receiver) {
+            return receivers.apply(name, receiver);
+        }
+
+        @Override
         public Thread thread(String name, Runnable work) {
             return threads.restarting(name, work);
         }
     }
 
-    synchronized void open(Awa awa, AwaConfig config, AwaProvider.Plan plan, Optional<ServerTls> tls) {
+    synchronized void open(
+            Awa awa,
+            AwaConfig config,
+            AwaProvider.Plan plan,
+            Optional<ServerTls> tls,
+            BiFunction<String, EventReceiver, Registration> receivers) {
         for (NodeExtension extension : Extensions.load()) {
-            var context = new Context(Extensions.typeOf(extension), awa, config, plan, tls, statusAssembler, threads);
+            var context = new Context(
+                    Extensions.typeOf(extension), awa, config, plan, tls, statusAssembler, threads, receivers);
             contexts.put(extension, context);
             plan.resource(ApplicationStart.class)
                     .filter(start -> extension.canOpenLate())

@@ -1,85 +1,112 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.alerts.AlertController;
-import io.arewealive.core.alerts.AlertRecords;
 import io.arewealive.core.alerts.Receiver;
 import io.arewealive.core.alerts.receivers.ConfiguredReceiver;
+import io.arewealive.core.alerts.receivers.ExtensionReceiver;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ReceiverSettings;
+import io.arewealive.part.Registration;
+import io.arewealive.spi.EventReceiver;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * Runs the {@link AlertController} while this node or another one has a receiver. It has a thread of its own, because a loop that hangs or has
- * failed is one of the problems to report. Thread-safe.
- */
+/** Runs the {@link AlertController}. It has a thread of its own, because a loop that hangs or has failed is one of the problems to report. Thread-safe. */
 final class NodeAlerts implements AutoCloseable {
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(1_500);
+    private static final Duration DRAIN_INTERVAL = Duration.ofMillis(100);
+    private static final Duration CLOSE_TIMEOUT = DRAIN_TIMEOUT.plusMillis(500);
 
     private final Threads threads;
     private final ControllerContext context;
     private final Supplier<ClusterStatus> status;
-    private final List<ConfiguredReceiver> receivers;
+    private final List<ConfiguredReceiver> configured;
+    private final List<Receiver> receivers = new CopyOnWriteArrayList<>();
     private final Semaphore wakeUps = new Semaphore(0);
+    private final Thread thread;
     private volatile Supplier<List<Problem>> problems = List::of;
     private volatile boolean isClosed;
-    private Optional<Thread> thread = Optional.empty(); // guarded by this
+    private long lastEvent; // used by the loop only
 
     NodeAlerts(Threads threads, AwaConfig config, ControllerContext context, Supplier<ClusterStatus> status) {
         this.threads = threads;
         this.context = context;
         this.status = status;
-        this.receivers = ReceiverSettings.of(config).stream()
+        this.configured = ReceiverSettings.of(config).stream()
                 .map(each -> new ConfiguredReceiver(threads, config, each, context.wall()::get))
                 .toList();
+        receivers.addAll(configured);
+        this.thread = threads.restarting("awa-alerts-" + threads.node(), this::run);
+    }
+
+    /** Call this when the management interfaces are open, so that the list of receivers is stored only once. */
+    void start() {
+        thread.start();
+    }
+
+    /** Adds the receiver of a management interface. */
+    Registration add(String name, EventReceiver receiver) {
+        var added = new ExtensionReceiver(name, receiver, context.wall().get());
+        receivers.add(added);
+        return () -> receivers.remove(added);
     }
 
     /** Called by the loop with each snapshot. Does not block. */
-    synchronized void snapshotChanged() {
-        if (thread.filter(Thread::isAlive).isEmpty() && isNeeded()) {
-            thread = Optional.of(threads.restarting("awa-alerts-" + threads.node(), this::run));
-            thread.get().start();
+    void snapshotChanged() {
+        long last = context.snapshot().get().lastClusterEvent();
+        if (last != lastEvent && !receivers.isEmpty()) {
+            wakeUps.release();
         }
-    }
-
-    private boolean isNeeded() {
-        var keys = context.snapshot().get().keys().view();
-        return !isClosed
-                && (!receivers.isEmpty()
-                        || !keys.withPrefix(AlertRecords.RECEIVERS_PREFIX).isEmpty());
+        lastEvent = last;
     }
 
     private void run() {
-        var controller = new AlertController(context, status, List.copyOf(receivers), wakeUps::release);
+        var controller = new AlertController(context, status, () -> List.copyOf(receivers), wakeUps::release);
         problems = controller::problems;
         try {
-            while (isNeeded()) {
-                controller.tick();
-                if (wakeUps.tryAcquire(AlertController.INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
-                    wakeUps.drainPermits();
+            long dueNanos = threads.nowNanos() + AlertController.INTERVAL.toNanos();
+            while (!isClosed) {
+                if (awaitWakeUp(dueNanos)) {
+                    controller.deliver();
+                } else {
+                    dueNanos = threads.nowNanos() + AlertController.INTERVAL.toNanos();
+                    controller.evaluate();
                 }
             }
-            if (isClosed) {
-                for (ConfiguredReceiver receiver : receivers) {
-                    receiver.close(CLOSE_TIMEOUT.dividedBy(receivers.size() + 1));
-                }
-                controller.tick(); // stores what was delivered last, which another node would repeat
-            }
+            drain(controller);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } finally {
-            problems = List::of;
         }
+    }
+
+    /** Reports what has failed during the stop, and stores what was delivered last, which another node would repeat. */
+    private void drain(AlertController controller) throws InterruptedException {
+        long endNanos = threads.nowNanos() + DRAIN_TIMEOUT.toNanos();
+        wakeUps.drainPermits();
+        while (endNanos - threads.nowNanos() > 0
+                && (controller.evaluateBeforeLeaving() || wakeUps.availablePermits() > 0)) {
+            boolean unused = awaitWakeUp(threads.nowNanos() + DRAIN_INTERVAL.toNanos());
+        }
+        configured.forEach(ConfiguredReceiver::close);
+    }
+
+    /** Returns false if the time has come. */
+    private boolean awaitWakeUp(long endNanos) throws InterruptedException {
+        long leftNanos = endNanos - threads.nowNanos();
+        boolean isWoken = leftNanos > 0 && wakeUps.tryAcquire(leftNanos, TimeUnit.NANOSECONDS);
+        wakeUps.drainPermits();
+        return isWoken;
     }
 
     List<Problem> problems() {
@@ -92,14 +119,16 @@ final class NodeAlerts implements AutoCloseable {
      * @throws RejectedException if that fails
      */
     String test(String name) {
-        ConfiguredReceiver receiver = receivers.stream()
+        ConfiguredReceiver receiver = configured.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new RejectedException(threads.node() + " has no receiver \"" + name + "\"; "
-                        + (receivers.isEmpty()
+                        + (configured.isEmpty()
                                 ? "set awa.receivers." + name + ".kind and .url, and restart it"
                                 : "it has "
-                                        + receivers.stream().map(Receiver::name).collect(Collectors.joining(", ")))));
+                                        + configured.stream()
+                                                .map(Receiver::name)
+                                                .collect(Collectors.joining(", ")))));
         Optional<String> failure = receiver.test().failure();
         if (failure.isPresent()) {
             throw new RejectedException(threads.node() + " cannot deliver to " + name + ": " + failure.get());
@@ -109,12 +138,8 @@ final class NodeAlerts implements AutoCloseable {
 
     @Override
     public void close() {
-        Optional<Thread> running;
-        synchronized (this) {
-            isClosed = true;
-            running = thread;
-        }
+        isClosed = true;
         wakeUps.release();
-        running.ifPresent(each -> Threads.join(each, CLOSE_TIMEOUT));
+        Threads.join(thread, CLOSE_TIMEOUT);
     }
 }

@@ -409,13 +409,14 @@ final class NodeAssembly {
         NodeRequests requests = createRequests(data, opened.channel(), running);
         var resources = new Controllers.Resources(
                 exec, events, requests, statusAssembler::status, data.path(), calls.startup(), new LeaseTimes(config));
+        // Closed after the controllers, whose stop can fail, and before the node leaves.
+        var alerts = closeSequence.add(new NodeAlerts(threads, config, context, statusAssembler::observed));
         var controllers = new Controllers(threads, config, closeSequence, context, resources);
         dependence = () -> DatabaseDependence.of(
                 snapshots.latest(),
                 config.start().discovery().quorum(),
                 controllers.failover().hasWork());
         var limit = new ConnectionLimit(threads, opened.storage().connections().toList(), requests);
-        var alerts = closeSequence.add(new NodeAlerts(threads, config, context, statusAssembler::status));
         statusAssembler.setLocalProblems(() -> Stream.of(
                         controllers.problems().stream(),
                         opened.storage().problems(),
@@ -448,7 +449,7 @@ final class NodeAssembly {
             controllers.isolated(
                     "the warning of ignored settings", () -> ignored.update(snapshots.latest(), threads.nowNanos()));
             controllers.isolated("the check of the pool", active.limit()::update);
-            controllers.isolated("the start of alerts", active.alerts()::snapshotChanged);
+            controllers.isolated("the delivery of events", active.alerts()::snapshotChanged);
             boolean canWork =
                     snapshots.latest().joined() && snapshots.latest().status().quorum();
             controllers.isolated(
@@ -524,9 +525,10 @@ final class NodeAssembly {
         controllers.start(markerDirectory(data), data.identity().starts());
         receiver.onExitNotice(secret -> controllers.processEnded(CrashNotifier.digestOf(secret)));
         closeSequence.add(managementInterfaces::closeBeforeStop);
-        managementInterfaces.open(awa, config, plan, keys.map(present -> present::serverWithoutClientKey));
+        managementInterfaces.open(
+                awa, config, plan, keys.map(present -> present::serverWithoutClientKey), active.alerts()::add);
         watchSharedSettings(snapshots, managementInterfaces);
-        closeSequence.add(active.alerts()); // before the node leaves, so that its last delivery is stored
+        active.alerts().start();
         closeSequence.add(controllers.failover()::finishWork); // while runs can still use the whole node
         closeSequence.add(() -> clockLagMillis =
                 Math.max(0, MajorityClock.offsetMillis(snapshots.latest().status())));

@@ -11,6 +11,7 @@ import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
+import io.arewealive.internal.AlertDetails;
 import io.arewealive.status.Severity;
 import java.util.function.Consumer;
 
@@ -139,7 +140,11 @@ public final class EffectDispatcher implements Consumer<Effect> {
     private void logEvent(Event event) {
         boolean isDuplicate = event.stream() == EventStream.CLUSTER
                 && event.severity() == Severity.INFO
-                && (event.type() == EventType.NODE_STATUS || event.type() == EventType.LEADER);
+                && (event.type() == EventType.NODE_STATUS
+                        || event.type() == EventType.LEADER
+                        || AlertDetails.of(event)
+                                .flatMap(AlertDetails::announcedBy)
+                                .isPresent());
         boolean aboutItself =
                 event.type() == EventType.NODE_STATUS && event.subject().equals(node);
         if (aboutItself && !isDuplicate) {

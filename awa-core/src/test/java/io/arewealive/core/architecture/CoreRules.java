@@ -16,6 +16,8 @@ import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.consensus.state.ReplicatedSettings;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Random;
@@ -200,6 +202,46 @@ record CoreRules(String root) {
                 .allowEmptyShould(true);
     }
 
+    /**
+     * Other code reports what is wrong now. The exceptions are the events that the state of the cluster and the changes of packages publish
+     * themselves.
+     */
+    ArchRule onlyAlertsUseTheHold() {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackage(root + ".alerts..")
+                .and(describe(
+                        "publish no event of their own after the hold",
+                        (JavaClass type) -> !Set.of("AlertTimers", "LogNotices", "UnservedPackages")
+                                .contains(outermost(type).getSimpleName())))
+                .should()
+                .callMethod(ReplicatedSettings.class, "notifyHold")
+                .allowEmptyShould(true);
+    }
+
+    /** An alarm comes from a problem. The classes that are named here report changes of state, which history and handlers need. */
+    ArchRule onlyAlertsAndChangesOfStateAreEvents() {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackages(root + ".alerts..", root + ".consensus.state..")
+                .and(describe(
+                        "report no change of state",
+                        (JavaClass type) -> !Set.of(
+                                        "ActionEvents",
+                                        "JobEvents",
+                                        "LeadershipCommands",
+                                        "PackageEvents",
+                                        "PresenceEvents",
+                                        "ServiceEvents",
+                                        "UnfinishedWork")
+                                .contains(outermost(type).getSimpleName())))
+                .should()
+                .callConstructorWhere(describe(
+                        "creates a cluster event",
+                        call -> call.getTargetOwner().isEquivalentTo(ClusterEventDraft.class)))
+                .allowEmptyShould(true);
+    }
+
     ArchRule onlyNetworkUsesJGroups() {
         return noClasses()
                 .that()
@@ -279,6 +321,8 @@ record CoreRules(String root) {
                         sharedStateOfMachineIsPrivate(),
                         everyPackageHasLayer(),
                         packagesHaveNoCycles(),
+                        onlyAlertsUseTheHold(),
+                        onlyAlertsAndChangesOfStateAreEvents(),
                         onlyNetworkUsesJGroups(),
                         onlyDatabaseUsesJpa(),
                         purePackagesHaveNoSideEffects(),

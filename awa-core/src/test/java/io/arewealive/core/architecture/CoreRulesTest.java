@@ -70,6 +70,12 @@ class CoreRulesTest {
     }
 
     @Test
+    void detectsAlarmOutsideAlerts() {
+        assertEquals(Set.of("runtime.Alarms"), offenders(rules.onlyAlertsUseTheHold()));
+        assertEquals(Set.of("runtime.Alarms"), offenders(rules.onlyAlertsAndChangesOfStateAreEvents()));
+    }
+
+    @Test
     void detectsJGroupsOutsideNetwork() {
         assertEquals(Set.of("runtime.UsesLibraries"), offenders(rules.onlyNetworkUsesJGroups()));
     }

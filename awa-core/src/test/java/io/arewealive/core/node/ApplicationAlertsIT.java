@@ -13,7 +13,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
 import io.arewealive.config.ConfigException;
+import io.arewealive.event.Event;
 import io.arewealive.failover.Schedule;
+import io.arewealive.internal.AlertDetails;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.testkit.Postgres;
@@ -24,6 +26,7 @@ import java.net.ServerSocket;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -119,7 +122,8 @@ class ApplicationAlertsIT {
         write(former, "a");
         write(application.start(withReceiver("b")), "b");
         former.close();
-        write(application.start(withReceiver("c")), "c");
+        Awa asked = application.start(withReceiver("c"));
+        write(asked, "c");
         HikariDataSource pool = application.pool(1);
         Awa other = application.start(instance("d").database(pool).set("awa.datasource.own-connection", "false"));
         write(other, "d");
@@ -128,16 +132,37 @@ class ApplicationAlertsIT {
 
         awaitAlerts("raised pool-exhausted discovery");
         assertTrue(chat.field(0, "message").startsWith("on d: "), chat.field(0, "message"));
+        assertEquals(
+                chat.field(0, "message"),
+                awaitProblem(asked, ProblemCode.POOL_EXHAUSTED).message());
         other.close();
         awaitAlerts("raised pool-exhausted discovery", "cleared pool-exhausted discovery");
     }
 
     @Test
-    void clusterWithoutReceiverHasNoThreadForAlerts() {
+    void clusterWithoutReceiverPublishesTheAlertOfAJobAndItsEndAndKeepsNoRecordOfIt() {
         Awa awa = application.start(instance("quiet").database(application.pool(2)));
-        write(awa, "before");
+        List<Event> alerts = new CopyOnWriteArrayList<>();
+        awa.addListener(event -> AlertDetails.of(event).ifPresent(any -> alerts.add(event)));
+        awa.failover().schedule("report", Schedule.every(Duration.ofSeconds(1)), due -> {
+            throw new IllegalStateException("no paper");
+        });
 
-        assertFalse(hasThread("awa-alerts-quiet"));
+        awaiting().until(() -> !alerts.isEmpty());
+        awa.jobs().pause("report").orElseThrow();
+        awaiting().until(() -> alerts.size() > 1);
+
+        assertEquals(
+                List.of("warning failed", "info paused"),
+                alerts.stream()
+                        .map(each ->
+                                each.severity().word() + " " + each.details().get("state"))
+                        .toList());
+        assertEquals(
+                alerts.get(0).details().get("alert"), alerts.get(1).details().get("alert"));
+        assertFalse(awa.keyValue()
+                .getText("awa/alerts/log/" + alerts.get(0).details().get("alert"))
+                .isPresent());
         assertTrue(awa.command("{\"level\":\"receivers\",\"command\":{\"action\":\"test\",\"group\":\"ops\"}}")
                 .contains("quiet has no receiver"));
     }

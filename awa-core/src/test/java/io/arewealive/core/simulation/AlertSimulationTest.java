@@ -24,7 +24,10 @@ class AlertSimulationTest {
             "alerts beyond the limit", 20,
             "summary of a burst", 50,
             "summary after a gap", 20,
-            "duplicate", 20);
+            "duplicate", 20,
+            "events compared", 200,
+            "alert that another event has announced", 100,
+            "alerts with a leader of an earlier version", 20);
 
     private final Long replayed = Long.getLong("test.alerts.seed");
     private final Trace.Detail detail = replayed == null ? Trace.Detail.NONE : Trace.Detail.EVENTS;

@@ -7,8 +7,10 @@ import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertKey;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.AlertPolicy;
+import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.raft.RaftRole;
+import io.arewealive.event.Event;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -36,6 +38,7 @@ final class AlertWorld {
     final Simulation simulation;
     final SplittableRandom random;
     final AlertInbox inbox;
+    final EventInbox traps;
 
     /** The problems that all nodes know, beside those of their state machines. */
     final List<Problem> ofCluster = new ArrayList<>();
@@ -53,6 +56,7 @@ final class AlertWorld {
         simulation = new Simulation(seed, detail);
         random = new SplittableRandom(seed + 1);
         inbox = new AlertInbox(simulation.trace);
+        traps = new EventInbox(simulation.trace);
         isOnAllNodes = random.nextBoolean();
         simulation.onStart =
                 process -> controllers.put(process, new SimAlerts(this, process, hasReceiver(process.host)));
@@ -63,7 +67,7 @@ final class AlertWorld {
     }
 
     boolean tracksAlerts(SimHost host) {
-        return host.protocol >= Protocol.ALERTS;
+        return host.protocol >= Protocol.ALERT_EVENTS;
     }
 
     /** Runs the faults of the plan, while problems come and go and the receiver fails. */
@@ -123,13 +127,17 @@ final class AlertWorld {
             return;
         }
         List<ProblemCode> codes = Stream.of(ProblemCode.values())
-                .filter(code -> AlertPolicy.of(code).equals(new AlertPolicy(source, AlertPolicy.Hold.SHORT)))
+                .filter(code -> AlertPolicy.of(code).source() == source && isSoonDue(code))
                 .filter(code -> code != ProblemCode.STATUS_INCOMPLETE && code != ProblemCode.MORE_PROBLEMS)
                 .toList();
         for (int i = 0; i < count; i++) {
             Severity severity = Plan.any(random, Severity.WARNING, Severity.CRITICAL);
             problems.add(new Problem(anyOf(codes), severity, "thing " + i, "it is broken", "mend it"));
         }
+    }
+
+    private static boolean isSoonDue(ProblemCode code) {
+        return AlertPolicy.of(code).hold().compareTo(AlertPolicy.Hold.SHORT) <= 0;
     }
 
     private <T> T anyOf(List<T> values) {
@@ -146,6 +154,14 @@ final class AlertWorld {
                 .filter(host -> host.raft().role() == RaftRole.LEADER
                         && host.snapshot().status().quorum())
                 .findFirst();
+    }
+
+    /** With a leader of an earlier version, that is another node. */
+    private Optional<SimHost> writer() {
+        return leader().flatMap(any -> simulation.running().stream()
+                .filter(host -> tracksAlerts(host) && host.published.isPresent())
+                .filter(host -> AlertWriter.isViewer(host.snapshot().status()))
+                .findFirst());
     }
 
     /** Collects what the cluster has stored, to compare it with what the receiver gets. */
@@ -175,8 +191,18 @@ final class AlertWorld {
             if (!isTracked()) {
                 return;
             }
-            AlertLog log = of(leader().orElseThrow()).log();
-            difference = compareWithProblems(log).or(() -> compareNodes(log)).or(() -> compareWithReceiver(log));
+            SimHost writer = writer().orElseThrow();
+            AlertLog log = of(writer).log();
+            List<Event> events = writer.snapshot().clusterEvents();
+            boolean isComplete = !hasLostRecords && simulation.plan.protocol() == Protocol.VERSION;
+            difference = compareWithProblems(log)
+                    .or(() -> compareNodes(log))
+                    .or(() -> compareWithReceiver(log))
+                    .or(() -> traps.compare(events, isComplete));
+            if (difference.isEmpty()) {
+                traps.checkPublished(events, log.open());
+                simulation.trace.reached("alerts with a leader of an earlier version", !leader().equals(writer()));
+            }
         } while (difference.isPresent() && simulation.cluster.nanos() < endNanos);
         assertEquals("", difference.orElse(""));
         simulation.trace.reached("alerts compared", true);
@@ -184,14 +210,14 @@ final class AlertWorld {
     }
 
     private boolean isTracked() {
-        return simulation.running().stream().allMatch(this::tracksAlerts)
-                && leader().filter(host -> !has(host, ProblemCode.ALERTS_NOT_RECORDED))
+        return simulation.plan.protocol() >= Protocol.WRITES_OF_MANY
+                && writer().filter(host -> !has(host, ProblemCode.ALERTS_NOT_RECORDED))
                         .isPresent()
                 && simulation.running().stream().anyMatch(this::canDeliver);
     }
 
     private boolean canDeliver(SimHost host) {
-        return hasReceiver(host) && !cannotSend.contains(host);
+        return tracksAlerts(host) && hasReceiver(host) && !cannotSend.contains(host);
     }
 
     private boolean has(SimHost host, ProblemCode code) {
@@ -200,8 +226,9 @@ final class AlertWorld {
 
     private Stream<Problem> problems() {
         return simulation.running().stream()
+                .filter(this::tracksAlerts)
                 .flatMap(host -> of(host).status().problems().stream()
-                        .filter(each -> AlertPolicy.of(each.code()).isOfNode() || leader().equals(Optional.of(host))))
+                        .filter(each -> AlertPolicy.of(each.code()).isOfNode() || writer().equals(Optional.of(host))))
                 .filter(each -> each.severity() != Severity.INFO);
     }
 
@@ -211,13 +238,13 @@ final class AlertWorld {
         boolean isFull = open.contains(SUMMARY) && open.size() > MAX_OPEN;
         simulation.trace.reached("alerts beyond the limit", isFull);
         Optional<String> missing = problems()
-                .filter(each -> AlertPolicy.of(each.code()).hold() == AlertPolicy.Hold.SHORT)
+                .filter(each -> isSoonDue(each.code()))
                 .filter(each -> AlertPolicy.of(each.code()).source() != AlertPolicy.Source.DIRECT)
                 .filter(each -> !isFull && !open.contains(AlertKey.of(each)))
                 .map(each -> "a problem without an alert: " + each)
                 .findFirst();
         boolean isAnyAway = leader().orElseThrow().snapshot().status().nodes().size()
-                > simulation.running().size();
+                > simulation.running().stream().filter(this::tracksAlerts).count();
         Set<AlertKey> present = keys(problems());
         return missing.or(() -> log.openReports().stream()
                 .filter(each ->

@@ -6,6 +6,7 @@ import static io.arewealive.core.simulation.Simulation.SECOND;
 import io.arewealive.core.alerts.AlertController;
 import io.arewealive.core.alerts.AlertRecords;
 import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.receivers.ExtensionReceiver;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.status.ClusterStatus;
@@ -29,13 +30,15 @@ final class SimAlerts implements Receiver {
     SimAlerts(AlertWorld world, NodeProcess process, boolean hasReceiver) {
         this.world = world;
         this.process = process;
-        controller =
-                new AlertController(process.context, this::status, hasReceiver ? List.of(this) : List.of(), this::wake);
+        var traps = new ExtensionReceiver(
+                "traps", new SimTraps(world, process), process.context.wall().get());
+        List<Receiver> receivers = hasReceiver ? List.of(this, traps) : List.of();
+        controller = new AlertController(process.context, this::status, () -> receivers, this::wake);
         process.after(0, this::tickRegularly);
     }
 
     private void tickRegularly() {
-        tick();
+        ifRunning(controller::evaluate);
         process.after(SECOND, this::tickRegularly);
     }
 
@@ -44,15 +47,15 @@ final class SimAlerts implements Receiver {
             isAwake = true;
             process.after(MILLI, () -> {
                 isAwake = false;
-                tick();
+                ifRunning(controller::deliver);
             });
         }
     }
 
     /** A node of an earlier version has no controller. */
-    private void tick() {
+    private void ifRunning(Runnable step) {
         if (!process.work.isClosed && world.tracksAlerts(process.host)) {
-            controller.tick();
+            step.run();
         }
     }
 

@@ -177,7 +177,23 @@ final class Description {
                         13,
                         "awaNodeFenced",
                         "A node was fenced so that another one can run a package, or its fence was given up without a result; see awaEventMessage.",
-                        about("awaPackageName")));
+                        about("awaPackageName")),
+                new NotificationType(
+                        14,
+                        "awaAlertRaised",
+                        "A problem has outlasted its hold, and the receiver gets no other notification for it.",
+                        about("awaEventAlert", "awaEventAlertCode", "awaEventSubject", "awaEventRemedy")),
+                new NotificationType(
+                        15,
+                        "awaAlertCleared",
+                        "An alert is over, and the receiver gets no other notification for that.",
+                        about("awaEventAlert", "awaEventAlertCode", "awaEventSubject")),
+                new NotificationType(
+                        16,
+                        "awaAlertsReset",
+                        "The receiver may have missed notifications, as after a restore. It should forget the alerts"
+                                + " of this cluster: awaAlertRaised follows for each one that is open.",
+                        about()));
     }
 
     private static List<String> about(String... objects) {

@@ -1,8 +1,10 @@
 package io.arewealive.snmp.mib;
 
 import io.arewealive.event.Event;
+import io.arewealive.internal.AlertDetails;
 import io.arewealive.show.Column;
 import java.util.List;
+import java.util.function.Function;
 
 /** {@code awaEventTable}. */
 final class EventColumns {
@@ -33,8 +35,34 @@ final class EventColumns {
                         Leaf.of(5, "awaEventSeverity", Description.SEVERITY.words(), column("severity")),
                         Leaf.of(6, "awaEventSubject", column("subject")),
                         Leaf.of(7, "awaEventMessage", column("message")),
-                        Leaf.of(8, "awaEventDetails", column("details"))),
+                        Leaf.of(8, "awaEventDetails", column("details")),
+                        ofAlert(
+                                9,
+                                "awaEventAlert",
+                                "The id of the alert that the event raises or clears",
+                                AlertDetails::id),
+                        ofAlert(
+                                10,
+                                "awaEventAlertCode",
+                                "The code of that alert, as in awaProblemCode",
+                                AlertDetails::code),
+                        ofAlert(
+                                11,
+                                "awaEventRemedy",
+                                "What to do about the alert that the event raises",
+                                AlertDetails::remedy)),
                 View::events);
+    }
+
+    private static Leaf<Event> ofAlert(
+            int number, String name, String description, Function<AlertDetails, String> value) {
+        return Leaf.of(
+                number,
+                name,
+                Syntax.TEXT,
+                "",
+                description + "; empty for other events.",
+                event -> AlertDetails.of(event).map(value).orElse(""));
     }
 
     private static Column<Event> column(String name) {

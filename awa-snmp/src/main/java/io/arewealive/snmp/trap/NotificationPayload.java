@@ -2,12 +2,12 @@ package io.arewealive.snmp.trap;
 
 import io.arewealive.check.CheckStatus;
 import io.arewealive.event.Event;
-import io.arewealive.event.EventStream;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.heartbeat.ServiceStatus;
+import io.arewealive.internal.AlertDetails;
 import io.arewealive.show.Words;
 import io.arewealive.snmp.mib.AwaMib;
 import io.arewealive.snmp.mib.NameIndexes;
@@ -35,6 +35,8 @@ import org.snmp4j.smi.VariableBinding;
 /** Creates the content of notifications. The values are those at the time of the event, not the current ones. */
 final class NotificationPayload {
 
+    private static final List<String> ALERT_OBJECTS = List.of("awaEventAlert", "awaEventAlertCode");
+
     private final AwaMib mib;
 
     NotificationPayload(AwaMib mib) {
@@ -47,12 +49,15 @@ final class NotificationPayload {
         var pdu = new ScopedPDU();
         pdu.add(new VariableBinding(SnmpConstants.sysUpTime, new TimeTicks(upHundredths)));
         pdu.add(new VariableBinding(SnmpConstants.snmpTrapOID, mib.noticeOid(type)));
-        boolean ofCluster = event.stream() == EventStream.CLUSTER;
-        Event numbered = ofCluster ? event : withoutNumber(event);
-        for (String object : type.objects()) {
-            value(object, numbered, view)
-                    .ifPresent(value -> pdu.add(new VariableBinding(instance(object, numbered, view), value)));
-        }
+        Optional<AlertDetails> alert = AlertDetails.of(event);
+        boolean isGeneral = type.objects().contains(ALERT_OBJECTS.get(0));
+        Event shown =
+                alert.filter(any -> isGeneral).map(each -> asAlert(event, each)).orElse(event);
+        // A notification may have further objects after those of its definition.
+        Stream.concat(type.objects().stream(), alert.stream().flatMap(any -> ALERT_OBJECTS.stream()))
+                .distinct()
+                .forEach(object -> value(object, shown, view)
+                        .ifPresent(value -> pdu.add(new VariableBinding(instance(object, shown, view), value))));
         return pdu;
     }
 
@@ -177,14 +182,15 @@ final class NotificationPayload {
                 .findFirst();
     }
 
-    private static Event withoutNumber(Event event) {
+    /** The event is information if another one has announced the alert, and it may be about the node of the problem. */
+    private static Event asAlert(Event event, AlertDetails alert) {
         return new Event(
                 event.stream(),
-                0,
+                event.number(),
                 event.time(),
                 event.type(),
-                event.severity(),
-                event.subject(),
+                alert.isRaised() ? alert.severity() : event.severity(),
+                alert.subject(),
                 event.message(),
                 event.details());
     }

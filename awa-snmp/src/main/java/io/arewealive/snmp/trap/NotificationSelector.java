@@ -1,72 +1,69 @@
 package io.arewealive.snmp.trap;
 
-import io.arewealive.Awa;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.status.ClusterStatus;
-import io.arewealive.status.NodeState;
-import io.arewealive.status.NodeStatus;
+import io.arewealive.internal.AlertDetails;
 import io.arewealive.status.Severity;
-import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Selects the notification for an event, if this node has to send it. Called from one thread.
+ * Selects the notification that one receiver gets for an event. The transition of an alert is one notification: its specific one if the receiver
+ * asks for that, otherwise the general one.
  *
- * <p>An event of the cluster is reported by the node that was the leader when the event was agreed on. All nodes read this from the same
- * log, so exactly one sends the notification. The loss of the quorum is in no log; the first node by name among those connected to each
- * other reports it. The same node reports that the quorum was regained or, if it is not online, the leader does.
+ * @param types the types that the receiver asks for; empty for all
  */
-final class NotificationSelector {
+record NotificationSelector(Set<String> types) {
 
-    /** The types of events for which there are notifications. Some events of these types cause none. */
-    static final Set<EventType> EVENT_TYPES = Set.of(
-            EventType.NODE_STATUS,
-            EventType.LEADER,
-            EventType.MASTER,
-            EventType.QUORUM,
-            EventType.PACKAGE,
-            EventType.SERVICE,
-            EventType.CHECK,
-            EventType.DEGRADED);
+    /** Stands for the general notifications in the settings. */
+    static final String ALERTS = "awa.alert";
 
-    private final Awa awa;
-    private final Instant since;
-    private Optional<String> leader = Optional.empty();
-    private Optional<String> reporter = Optional.empty();
+    /** The types of events for which there are specific notifications. Some events of these types cause none. */
+    static final List<String> SPECIFIC_TYPES = Stream.of(
+                    EventType.NODE_STATUS,
+                    EventType.LEADER,
+                    EventType.MASTER,
+                    EventType.QUORUM,
+                    EventType.PACKAGE,
+                    EventType.SERVICE,
+                    EventType.CHECK,
+                    EventType.DEGRADED)
+            .map(EventType::id)
+            .toList();
 
-    /**
-     * Creates the selector of an instance.
-     *
-     * @param since earlier events are not reported
-     */
-    NotificationSelector(Awa awa, Instant since) {
-        this.awa = awa;
-        this.since = since;
-    }
-
-    /** Returns the name of the notification to send; empty if this node sends none. */
+    /** Returns the name of the notification to send, if any. */
     Optional<String> of(Event event) {
-        return event.stream() == EventStream.CLUSTER ? ofCluster(event) : ofQuorum(event);
+        return specific(event)
+                .filter(any -> asksFor(event.type().id()))
+                .or(() -> general(event).filter(any -> asksFor(ALERTS)));
     }
 
-    private Optional<String> ofCluster(Event event) {
-        if (event.type() == EventType.LEADER) {
-            leader = Optional.ofNullable(event.details().get("leader"));
+    private boolean asksFor(String type) {
+        return types.isEmpty() || types.contains(type);
+    }
+
+    private Optional<String> general(Event event) {
+        if (event.type() == EventType.RESYNC && event.stream() == EventStream.LOCAL) {
+            return Optional.of("awaAlertsReset");
         }
-        ClusterStatus status = awa.status();
-        boolean isReporter =
-                leader.or(status::leader).filter(status.viewer()::equals).isPresent();
-        if (!isReporter || event.time().isBefore(since)) {
-            return Optional.empty();
-        }
+        return AlertDetails.of(event)
+                .filter(alert -> alert.announcedBy()
+                        .filter(type -> SPECIFIC_TYPES.contains(type) && asksFor(type))
+                        .isEmpty())
+                .map(alert -> alert.isRaised() ? "awaAlertRaised" : "awaAlertCleared");
+    }
+
+    private static Optional<String> specific(Event event) {
         return switch (event.type()) {
             case NODE_STATUS -> Optional.of("awaNodeStatusChanged");
             case LEADER -> Optional.of("awaLeaderChanged");
             case MASTER -> Optional.of("awaMasterChanged");
+            case QUORUM ->
+                AlertDetails.of(event).map(alert -> alert.isRaised() ? "awaQuorumLost" : "awaQuorumRegained");
             case PACKAGE -> ofPackage(event);
             case DEGRADED -> event.details().containsKey("job") ? ofJob(event) : Optional.empty();
             case SERVICE -> ofService(event, "awaServiceStatusChanged");
@@ -108,43 +105,5 @@ final class NotificationSelector {
 
     private static boolean isHealthy(Event event) {
         return StateCode.RUNNING.code().equals(event.details().get("code"));
-    }
-
-    private Optional<String> ofQuorum(Event event) {
-        if (event.type() != EventType.QUORUM) {
-            return Optional.empty();
-        }
-        boolean lost = !Boolean.parseBoolean(event.details().get("quorum"));
-        String me = awa.status().viewer();
-        if (lost) {
-            boolean isAlert = event.severity() == Severity.CRITICAL && reporter.isEmpty();
-            if (isAlert) {
-                reporter = firstOnlineNode().or(() -> Optional.of(me));
-            }
-            return isAlert && reporter.filter(me::equals).isPresent() ? Optional.of("awaQuorumLost") : Optional.empty();
-        }
-        Optional<String> lastReporter = reporter;
-        reporter = Optional.empty();
-        boolean isReporter = lastReporter
-                .filter(name -> name.equals(me) || (!isOnline(name) && isLeader(me)))
-                .isPresent();
-        return isReporter ? Optional.of("awaQuorumRegained") : Optional.empty();
-    }
-
-    private boolean isLeader(String me) {
-        return awa.status().leader().filter(me::equals).isPresent();
-    }
-
-    private boolean isOnline(String name) {
-        return awa.status().nodes().stream()
-                .anyMatch(node -> node.name().equals(name) && node.state() == NodeState.ONLINE);
-    }
-
-    private Optional<String> firstOnlineNode() {
-        return awa.status().nodes().stream()
-                .filter(node -> node.state() == NodeState.ONLINE)
-                .map(NodeStatus::name)
-                .sorted()
-                .findFirst();
     }
 }

@@ -1,50 +1,39 @@
 package io.arewealive.snmp.trap;
 
-import io.arewealive.Awa;
-import io.arewealive.event.AwaListener;
 import io.arewealive.event.Event;
-import io.arewealive.event.EventType;
+import io.arewealive.part.Registration;
 import io.arewealive.snmp.agent.EngineIdentity;
 import io.arewealive.snmp.agent.Session;
 import io.arewealive.snmp.agent.User;
 import io.arewealive.snmp.mib.AwaMib;
 import io.arewealive.snmp.mib.View;
+import io.arewealive.spi.ExtensionContext;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.snmp4j.PDU;
 
-/**
- * Sends notifications to receivers. In the whole cluster, each event is reported once. A listener for both event streams that never waits
- * for a receiver.
- */
-public final class Notifier implements AwaListener, AutoCloseable {
+/** Sends notifications to receivers. The node decides which events this instance sends, so that each is reported once in the whole cluster. */
+public final class Notifier implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
     private static final long NANOS_IN_HUNDREDTH = 10_000_000;
     private static final long DRAIN_NANOS = 1_000_000_000;
 
-    private final NotificationSelector selector;
-    private final NotificationPayload payload;
-    private final Supplier<View> views;
     private final Session session;
-    private final List<ReceiverQueue> queues;
-    private final long started = System.nanoTime();
+    private final List<ReceiverSender> senders;
+    private final List<Registration> registrations;
 
-    private Notifier(
-            NotificationSelector selector,
-            NotificationPayload payload,
-            Supplier<View> views,
-            Session session,
-            List<ReceiverQueue> queues) {
-        this.selector = selector;
-        this.payload = payload;
-        this.views = views;
+    private Notifier(Session session, List<ReceiverSender> senders, List<Registration> registrations) {
         this.session = session;
-        this.queues = queues;
+        this.senders = senders;
+        this.registrations = registrations;
     }
 
     /**
@@ -70,58 +59,42 @@ public final class Notifier implements AwaListener, AutoCloseable {
         }
     }
 
-    /**
-     * Opens a notifier.
-     *
-     * @param now earlier events are not reported
-     * @param threads creates the threads by name: one for each receiver, and those that receive responses
-     */
-    public static Notifier open(
-            Awa awa,
-            Source source,
-            Sender sender,
-            List<Receiver> receivers,
-            Instant now,
-            BiFunction<String, Runnable, Thread> threads) {
-        Session session =
-                Session.open(sender.host(), sender.identity(), sender.users(), work -> threads.apply("traps", work));
-        List<ReceiverQueue> queues = receivers.stream()
-                .map(receiver -> new ReceiverQueue(
-                        receiver, sender.identity(), session, work -> threads.apply(receiver.name(), work)))
+    /** Opens a notifier, with one thread for each receiver, and those that receive responses. */
+    public static Notifier open(ExtensionContext context, Source source, Sender sender, List<Receiver> receivers) {
+        String node = context.awa().status().viewer();
+        Function<String, ThreadFactory> threads = name -> work -> context.thread("awa-snmp-" + name + "-" + node, work);
+        Session session = Session.open(sender.host(), sender.identity(), sender.users(), threads.apply("traps"));
+        var payload = new NotificationPayload(source.mib());
+        long startNanos = System.nanoTime();
+        BiFunction<String, Event, PDU> content = (name, event) -> payload.of(
+                name,
+                event,
+                source.views().get(),
+                (System.nanoTime() - startNanos) / NANOS_IN_HUNDREDTH % 0x1_0000_0000L);
+        List<ReceiverSender> senders = receivers.stream()
+                .map(each -> new ReceiverSender(each, content, sender.identity(), session, threads.apply(each.name())))
                 .toList();
         return new Notifier(
-                new NotificationSelector(awa, now),
-                new NotificationPayload(source.mib()),
-                source.views(),
                 session,
-                queues);
+                senders,
+                senders.stream()
+                        .map(each -> context.deliverTo("snmp." + each.name(), each))
+                        .toList());
     }
 
-    /** Returns the types of events for which there are notifications, for example {@code awa.node.status}, by name. */
+    /** Returns the types for which there are notifications, for example {@code awa.node.status}, by name. */
     public static List<String> types() {
-        return NotificationSelector.EVENT_TYPES.stream()
-                .map(EventType::id)
+        return Stream.concat(NotificationSelector.SPECIFIC_TYPES.stream(), Stream.of(NotificationSelector.ALERTS))
                 .sorted()
                 .toList();
     }
 
     @Override
-    public void onEvent(Event event) {
-        selector.of(event).ifPresent(notice -> {
-            var notification = new Notification(event, payload.of(notice, event, views.get(), upHundredths()));
-            queues.forEach(outbox -> outbox.add(notification));
-        });
-    }
-
-    private long upHundredths() {
-        return (System.nanoTime() - started) / NANOS_IN_HUNDREDTH % 0x1_0000_0000L;
-    }
-
-    @Override
     public void close() {
+        registrations.forEach(Registration::close);
         long endNanos = System.nanoTime() + DRAIN_NANOS;
-        queues.forEach(queue -> queue.drain(endNanos));
-        queues.forEach(ReceiverQueue::close);
+        senders.forEach(each -> each.drain(endNanos));
+        senders.forEach(ReceiverSender::close);
         try {
             session.close();
         } catch (IOException e) {

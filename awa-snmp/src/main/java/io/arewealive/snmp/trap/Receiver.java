@@ -34,8 +34,4 @@ public record Receiver(
     String target() {
         return Node.address(host, port);
     }
-
-    boolean accepts(Notification notification) {
-        return types.isEmpty() || types.contains(notification.event().type().id());
-    }
 }

@@ -2,95 +2,64 @@ package io.arewealive.snmp.trap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.Awa;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
-import io.arewealive.node.ChangeHash;
-import io.arewealive.node.NodeId;
-import io.arewealive.status.ClusterStatus;
+import io.arewealive.internal.AlertDetails;
 import io.arewealive.status.Severity;
-import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NotificationSelectorTest {
 
-    private static final Instant NOON = Instant.parse("2026-01-02T12:00:00Z");
-
     @Test
     void supportsExactlyTypesWithNotification() {
+        Map<String, String> details = Map.of("job", "report", "code", "ER0023");
         List<String> supported = Arrays.stream(EventType.values())
-                .filter(type -> Stream.of(EventStream.values())
-                        .anyMatch(stream -> new NotificationSelector(leader(), NOON)
-                                .of(event(stream, type))
-                                .isPresent()))
+                .filter(type -> new NotificationSelector(Set.of(type.id()))
+                        .of(event(type, details, Optional.empty()))
+                        .isPresent())
                 .map(EventType::id)
                 .sorted()
                 .toList();
 
-        assertEquals(supported, Notifier.types());
+        assertEquals(supported, Notifier.types().subList(1, Notifier.types().size()));
         assertEquals(
-                List.of(
-                        "awa.check",
-                        "awa.degraded",
-                        "awa.leader",
-                        "awa.master",
-                        "awa.node.status",
-                        "awa.package",
-                        "awa.quorum",
-                        "awa.service"),
-                supported);
+                "awa.alert awa.check awa.degraded awa.leader awa.master awa.node.status awa.package awa.quorum awa.service",
+                String.join(" ", Notifier.types()));
     }
 
-    private static Event event(EventStream stream, EventType type) {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # the receiver asks for | job   | announced by    | notification
+                                | false |                 | awaAlertRaised
+                                | true  |                 | awaJobFailed
+                                | false | awa.node.status |
+                                | false | awa.instance    | awaAlertRaised
+                                | false | local           | awaAlertRaised
+        awa.alert               | true  |                 | awaAlertRaised
+        awa.alert               | false | awa.node.status | awaAlertRaised
+        awa.degraded            | true  |                 | awaJobFailed
+        awa.degraded            | false |                 |
+        """)
+    void alertIsOneNotification(@Nullable String type, boolean isJob, @Nullable String by, @Nullable String expected) {
+        var selector = new NotificationSelector(type == null ? Set.of() : Set.of(type));
+        Event event = event(EventType.DEGRADED, isJob ? Map.of("job", "report") : Map.of(), Optional.ofNullable(by));
+
+        assertEquals(Optional.ofNullable(expected), selector.of(event));
+    }
+
+    private static Event event(EventType type, Map<String, String> details, Optional<String> announcedBy) {
+        var alert = new AlertDetails("id", "code", Severity.CRITICAL, "web-1", "", Optional.empty(), announcedBy);
         return new Event(
-                stream,
-                1,
-                NOON,
-                type,
-                Severity.CRITICAL,
-                "web-1",
-                "!",
-                Map.of(
-                        "job",
-                        "report",
-                        "quorum",
-                        "false",
-                        "leader",
-                        "web-1",
-                        "code",
-                        "ER0023",
-                        "previous_code",
-                        "000000"));
-    }
-
-    private static Awa leader() {
-        var status = new ClusterStatus(
-                "demo",
-                NOON,
-                "web-1",
-                new NodeId(new UUID(1, 1)),
-                1,
-                ChangeHash.EMPTY,
-                true,
-                true,
-                Optional.of("web-1"),
-                3,
-                1,
-                List.of("web-1"),
-                "loopback",
-                List.of(),
-                List.of());
-        return (Awa) Proxy.newProxyInstance(
-                NotificationSelectorTest.class.getClassLoader(),
-                new Class<?>[] {Awa.class},
-                (proxy, method, args) -> status);
+                EventStream.CLUSTER, 1, Instant.EPOCH, type, Severity.CRITICAL, "web-1", "!", alert.with(details));
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three servers with a webhook, and with a mail receiver for critical alerts. */
+/** Three servers with a webhook, a mail receiver for critical alerts, and a receiver of traps that the second one lacks. */
 class ReceiversIT {
     private final GreenMail smtp = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
     private final List<String> expected = new ArrayList<>();
@@ -44,7 +45,8 @@ class ReceiversIT {
         smtp.stop();
     }
 
-    private Boxes cluster() {
+    private Boxes cluster(TrapDaemon traps) {
+        var number = new AtomicInteger();
         return Boxes.of(home, 3, box -> {
             try {
                 Path file = Files.writeString(
@@ -58,7 +60,8 @@ class ReceiversIT {
                                 "awa.receivers.night.url=smtp://127.0.0.1:"
                                         + smtp.getSmtp().getPort(),
                                 "awa.receivers.night.from=awa@example.com",
-                                "awa.receivers.night.to=ops@example.com"));
+                                "awa.receivers.night.to=ops@example.com",
+                                number.incrementAndGet() == 2 ? "" : traps.settings()));
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -75,7 +78,8 @@ class ReceiversIT {
     /** The first server is the Raft leader, and the one that sends. */
     @Test
     void lossOfTheSendingServerIsOneAlarmAndOneRecovery() throws Exception {
-        try (Boxes cluster = cluster()) {
+        try (var traps = new TrapDaemon(home);
+                Boxes cluster = cluster(traps)) {
             chat.setFailing(true);
             Box.Result refused = cluster.box(2).runInOwnProcess("receivers", "test", "chat");
             assertEquals(1, refused.code(), refused::toString);
@@ -99,13 +103,17 @@ class ReceiversIT {
             assertTrue(mails[0].getSubject().startsWith("AWA awa, critical: db-1: offline"), mails[0].getSubject());
             assertTrue(mails[1].getSubject().startsWith("AWA awa, cleared: db-1: offline"), mails[1].getSubject());
             assertEquals(mails[0].getMessageID(), mails[1].getHeader("In-Reply-To", ""));
+            assertEquals(List.of("1:3"), traps.notifications("offline since"));
+            assertEquals(List.of("1:1"), traps.notifications("db-1 is online again"));
+            assertEquals(List.of(), traps.notifications("node-offline"));
         }
     }
 
     @Test
     @Tag("long")
     void restartsRaiseNothingAndTheLossOfTheQuorumIsOneAlarm() throws Exception {
-        try (Boxes cluster = cluster()) {
+        try (var traps = new TrapDaemon(home);
+                Boxes cluster = cluster(traps)) {
             for (int number = 1; number <= 3; number++) {
                 assertEquals(0, cluster.box(number).stop());
                 cluster.restore();
@@ -126,6 +134,10 @@ class ReceiversIT {
             assertEquals(0, cluster.box(1).awa("maintenance", "on", "db-3").code());
             awaitAlert("cleared node-offline db-3");
             assertEquals("muted", chat.field(3, "reason"));
+            await().atMost(Box.LONGEST)
+                    .until(() -> !traps.notifications("node-offline").isEmpty());
+            assertEquals(List.of("4:3", "5:1"), traps.notifications("no-quorum"));
+            assertEquals(List.of("15:1"), traps.notifications("node-offline"));
         }
     }
 }

@@ -31,8 +31,15 @@ class AwaEndpoint {
     private static final String LOCKS = "locks";
     private static final int CONFLICT = 409;
     private static final int GATEWAY_TIMEOUT = 504;
-    private static final Map<String, JobOperation> OPERATIONS =
-            Map.of("run", JobOperation.RUN_NOW, "pause", JobOperation.PAUSE, "resume", JobOperation.RESUME);
+    private static final Map<String, JobOperation> OPERATIONS = Map.of(
+            "run",
+            JobOperation.RUN_NOW,
+            "pause",
+            JobOperation.PAUSE,
+            "resume",
+            JobOperation.RESUME,
+            "forget",
+            JobOperation.FORGET);
 
     private final Awa awa;
 
@@ -91,7 +98,8 @@ class AwaEndpoint {
             @Selector String list, @Selector String name, @Selector String operation) {
         JobOperation known = OPERATIONS.get(operation);
         if (known == null || !list.equals(JOBS)) {
-            return notFound("there is no such operation; use jobs/NAME/run, jobs/NAME/pause or jobs/NAME/resume");
+            return notFound(
+                    "there is no such operation; use jobs/NAME/run, or pause, resume or forget in place of run");
         }
         try {
             Jobs jobs = awa.jobs();

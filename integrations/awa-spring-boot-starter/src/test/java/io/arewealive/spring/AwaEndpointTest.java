@@ -33,6 +33,7 @@ class AwaEndpointTest {
         assertEquals(200, endpoint.change("jobs", "report", "pause").getStatus());
         assertTrue(endpoint.list("jobs").getBody().toString().contains("state=paused"));
         assertEquals(200, endpoint.change("jobs", "report", "resume").getStatus());
+        assertEquals(400, endpoint.change("jobs", "report", "forget").getStatus(), "this instance has the job");
         assertFalse(endpoint.status().toString().contains("paused"));
     }
 

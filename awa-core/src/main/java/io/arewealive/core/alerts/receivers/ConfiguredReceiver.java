@@ -9,11 +9,9 @@ import io.arewealive.core.senders.Webhook;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ReceiverSettings;
 import io.arewealive.status.Severity;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** A receiver of the configuration. It has a thread of its own, so that it delays no other one. Thread-safe. */
@@ -88,11 +86,8 @@ public final class ConfiguredReceiver implements Receiver {
         isFailing = result.failure().isPresent();
     }
 
-    /** Accepts no further notice, and waits for the current one. */
-    public void close(Duration timeout) throws InterruptedException {
-        executor.shutdown();
-        if (!executor.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-            executor.shutdownNow();
-        }
+    /** Accepts no further notice, and interrupts the current one. */
+    public void close() {
+        executor.shutdownNow();
     }
 }

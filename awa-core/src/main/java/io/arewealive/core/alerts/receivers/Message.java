@@ -53,19 +53,9 @@ record Message(
                 problem.message(),
                 problem.remedy(),
                 alert.report().since(),
-                reason.map(Message::headline).orElse(Words.of(problem.severity())),
+                reason.map(EndReason::text).orElse(Words.of(problem.severity())),
                 reason,
                 Optional.empty());
-    }
-
-    private static String headline(EndReason reason) {
-        return switch (reason) {
-            case ENDED -> "cleared";
-            case MUTED -> "cleared, because maintenance or a known cause explains it";
-            case PAUSED -> "cleared, because the job is paused";
-            case REMOVED -> "cleared, because no instance has the job";
-            case ESCALATED -> "replaced by a critical alert";
-        };
     }
 
     private static Message of(Notice.Summary summary, String cluster) {

@@ -17,7 +17,8 @@ public record AlertKey(ProblemCode code, String subject) {
         return switch (problem.code()) {
             case NODE_SUSPECT, NODE_LEFT, NODE_NEVER_HEARD, INSTANCE_LOST ->
                 new AlertKey(ProblemCode.NODE_OFFLINE, subject);
-            case JOB_LOST, JOB_PAUSED, JOB_UNREGISTERED -> new AlertKey(ProblemCode.JOB_FAILED, subject);
+            case JOB_LOST, JOB_OVERDUE, JOB_HANGING, JOB_PAUSED, JOB_UNREGISTERED ->
+                new AlertKey(ProblemCode.JOB_FAILED, subject);
             case PACKAGE_NODE_LOST, PACKAGE_BLOCKED -> new AlertKey(ProblemCode.PACKAGE_NOT_RUNNING, subject);
             // The tie-breaker usually is the database, and neither can be used while the pool is exhausted.
             case DATABASE_UNAVAILABLE, DATABASE_BEHIND, POOL_EXHAUSTED, TIE_BREAKER_UNAVAILABLE ->
@@ -26,10 +27,5 @@ public record AlertKey(ProblemCode code, String subject) {
             case NODE_FAILED, STATUS_OUTDATED, NO_QUORUM -> new AlertKey(ProblemCode.NO_QUORUM, "");
             default -> new AlertKey(problem.code(), subject);
         };
-    }
-
-    /** Returns whether a problem explains the others with its key, so that their alert should have its code. */
-    static boolean isCause(Problem problem) {
-        return problem.code() == ProblemCode.POOL_EXHAUSTED;
     }
 }

@@ -23,8 +23,10 @@ public record AlertPolicy(Source source, Hold hold) {
         DIRECT
     }
 
-    /** How long a problem must last; at least {@code awa.notify.hold}. */
+    /** How long a problem must last; at least {@code awa.notify.hold}, if it has a hold. */
     public enum Hold {
+        /** The problem is a confirmed fact, which matters however soon it ends. */
+        NONE(Duration.ZERO),
         SHORT(Duration.ZERO),
         /** Longer than the election, the retry or the restart that usually ends such a problem. */
         RESTART(Duration.ofMinutes(2)),
@@ -41,13 +43,14 @@ public record AlertPolicy(Source source, Hold hold) {
 
         /** Returns the hold in a cluster with this {@code awa.notify.hold}. */
         public Duration with(Duration notifyHold) {
-            return minimum.compareTo(notifyHold) > 0 ? minimum : notifyHold;
+            return this == NONE || minimum.compareTo(notifyHold) > 0 ? minimum : notifyHold;
         }
     }
 
     /** Returns the policy of a code. */
     public static AlertPolicy of(ProblemCode code) {
         return switch (code) {
+            case JOB_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.NONE);
             case NODE_OFFLINE,
                     NODE_FLAPPING,
                     INSTANCE_LOST,
@@ -57,7 +60,6 @@ public record AlertPolicy(Source source, Hold hold) {
                     RECORD_UNREADABLE,
                     LEADER_TASK_FAILED,
                     LEADER_TASK_NOT_STOPPED,
-                    JOB_FAILED,
                     JOB_LOST,
                     JOB_OVERDUE,
                     JOB_HANGING,
@@ -79,6 +81,7 @@ public record AlertPolicy(Source source, Hold hold) {
                     CLOCK_OFFSET,
                     DETECTION_SLOWED,
                     LEADERSHIP_VACANT,
+                    JOB_UNREGISTERED,
                     PACKAGE_UNCONFIRMED,
                     SERVICES_UNREACHABLE,
                     HANDLER_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.RESTART);
@@ -97,7 +100,6 @@ public record AlertPolicy(Source source, Hold hold) {
                     DATABASE_EXCLUDED,
                     LOCAL_SERVER_DOWN,
                     JOB_PAUSED,
-                    JOB_UNREGISTERED,
                     PACKAGE_NODE_LOST,
                     PACKAGE_BOUND -> new AlertPolicy(Source.CLUSTER, Hold.NEVER);
             case UNKNOWN,
@@ -125,16 +127,12 @@ public record AlertPolicy(Source source, Hold hold) {
                     DATA_OUTDATED,
                     LEASE_LOST,
                     HOOK_FAILED,
-                    PACKAGE_NOT_RECORDED -> new AlertPolicy(Source.NODE, Hold.SHORT);
-            case NOT_JOINED,
-                    FORMATION_WAITS,
-                    MESSAGES_REFUSED,
-                    DATABASE_BEHIND,
-                    PACKAGE_UNUSABLE,
                     FENCE_UNAVAILABLE,
-                    RECEIVER_FAILED -> new AlertPolicy(Source.NODE, Hold.RESTART);
+                    PACKAGE_NOT_RECORDED -> new AlertPolicy(Source.NODE, Hold.SHORT);
+            case NOT_JOINED, FORMATION_WAITS, MESSAGES_REFUSED, DATABASE_BEHIND, PACKAGE_UNUSABLE, RECEIVER_FAILED ->
+                new AlertPolicy(Source.NODE, Hold.RESTART);
             case SCHEDULES_DIFFER -> new AlertPolicy(Source.NODE, Hold.DEPLOYMENT);
-            case HOOK_NOT_STOPPED -> new AlertPolicy(Source.NODE_UNMUTED, Hold.SHORT);
+            case HOOK_NOT_STOPPED -> new AlertPolicy(Source.NODE_UNMUTED, Hold.NONE);
             case NO_QUORUM, NODE_FAILED, STATUS_OUTDATED, ALERTS_NOT_RECORDED ->
                 new AlertPolicy(Source.DIRECT, Hold.SHORT);
         };
@@ -143,6 +141,23 @@ public record AlertPolicy(Source source, Hold hold) {
     /** Returns whether only the node that has such a problem knows it, and stores it for the Raft leader. */
     public boolean isOfNode() {
         return source == Source.NODE || source == Source.NODE_UNMUTED;
+    }
+
+    /** Returns the hold of a problem while its subject flaps, which has an alert of its own. */
+    static Hold holdWhileFlapping(ProblemCode code) {
+        return switch (code) {
+            case NODE_OFFLINE, SERVICE_DOWN, MACHINE_DOWN, CHECK_FAILED -> Hold.RESTART;
+            default -> of(code).hold();
+        };
+    }
+
+    static boolean isFlapping(ProblemCode code) {
+        return code == ProblemCode.NODE_FLAPPING || code == ProblemCode.SERVICE_FLAPPING;
+    }
+
+    /** Returns whether a problem explains the others with its key, so that their alert should have its code. */
+    static boolean isCause(ProblemCode code) {
+        return code == ProblemCode.POOL_EXHAUSTED;
     }
 
     /** Returns whether a status with the first code may lack a problem with the second one that still exists. */

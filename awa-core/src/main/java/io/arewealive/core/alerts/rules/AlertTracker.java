@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +28,7 @@ public final class AlertTracker {
 
     private static final AlertKey SUMMARY = new AlertKey(ProblemCode.MORE_PROBLEMS, "alerts");
     private static final Comparator<Report> MOST_SEVERE_FIRST = Comparator.comparing(Report::severity)
-            .thenComparing(each -> AlertKey.isCause(each.problem()))
+            .thenComparing(each -> AlertPolicy.isCause(each.problem().code()))
             .reversed();
 
     private final Predicate<AlertPolicy> isResponsible;
@@ -91,17 +93,20 @@ public final class AlertTracker {
             absentSinceNanos.remove(SUMMARY);
         });
         List<Report> raised = new ArrayList<>();
-        if (now.nanos() - observesSinceNanos.getAsLong() >= now.notifyHold().toNanos()) {
-            due.forEach((key, report) -> {
-                Report former = openByKey.get(key);
-                if (former == null) {
-                    raised.add(report);
-                } else if (report.severity().compareTo(former.severity()) > 0) {
-                    cleared.put(key, EndReason.ESCALATED);
-                    raised.add(report);
-                }
-            });
-        }
+        long observedNanos = now.nanos() - observesSinceNanos.getAsLong();
+        due.forEach((key, report) -> {
+            boolean hasHold = AlertPolicy.of(report.problem().code()).hold() != AlertPolicy.Hold.NONE;
+            if (hasHold && observedNanos < now.notifyHold().toNanos()) {
+                return;
+            }
+            Report former = openByKey.get(key);
+            if (former == null) {
+                raised.add(report);
+            } else if (report.severity().compareTo(former.severity()) > 0) {
+                cleared.put(key, EndReason.ESCALATED);
+                raised.add(report);
+            }
+        });
         return new Changes(cleared, raised);
     }
 
@@ -120,8 +125,14 @@ public final class AlertTracker {
     private List<Report> outlasted(Observation now, List<Problem> problems, Map<AlertKey, Report> open) {
         Map<Level, Start> next = new HashMap<>();
         List<Report> due = new ArrayList<>();
+        Set<String> flapping = problems.stream()
+                .filter(each -> AlertPolicy.isFlapping(each.code()))
+                .map(Problem::subject)
+                .collect(Collectors.toSet());
         for (Problem problem : problems) {
-            AlertPolicy.Hold hold = AlertPolicy.of(problem.code()).hold();
+            AlertPolicy.Hold hold = flapping.contains(problem.subject())
+                    ? AlertPolicy.holdWhileFlapping(problem.code())
+                    : AlertPolicy.of(problem.code()).hold();
             if (problem.severity() == Severity.INFO || hold == AlertPolicy.Hold.NEVER) {
                 continue;
             }

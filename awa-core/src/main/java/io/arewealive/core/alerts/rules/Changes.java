@@ -1,5 +1,6 @@
 package io.arewealive.core.alerts.rules;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -9,6 +10,18 @@ public record Changes(Map<AlertKey, EndReason> cleared, List<Report> raised) {
 
     public boolean isEmpty() {
         return cleared.isEmpty() && raised.isEmpty();
+    }
+
+    /** Returns at most so many transitions, the most severe new alerts among them. The others stay due. */
+    public Changes limitedTo(int count) {
+        Map<AlertKey, EndReason> first = new LinkedHashMap<>();
+        cleared.entrySet().stream().limit(count / 2).forEach(each -> first.put(each.getKey(), each.getValue()));
+        return new Changes(
+                first,
+                raised.stream()
+                        .filter(each -> first.containsKey(each.key()) || !cleared.containsKey(each.key()))
+                        .limit(count - first.size())
+                        .toList());
     }
 
     /** Returns what is open afterwards. */

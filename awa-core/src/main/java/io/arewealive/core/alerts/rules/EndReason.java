@@ -15,11 +15,23 @@ public enum EndReason {
     /** A critical alert replaces this warning. */
     ESCALATED;
 
+    /** Returns what has happened to the alert, for people. */
+    public String text() {
+        return switch (this) {
+            case ENDED -> "cleared";
+            case MUTED -> "cleared, because maintenance or a known cause explains it";
+            case PAUSED -> "cleared, because the job is paused";
+            case REMOVED -> "cleared, because no instance has the job";
+            case ESCALATED -> "replaced by a critical alert";
+        };
+    }
+
     /** Returns the reason if only information with this code remains of a problem. */
     static EndReason ofInformation(ProblemCode code) {
         return switch (code) {
             case JOB_PAUSED -> PAUSED;
             case JOB_UNREGISTERED -> REMOVED;
+            case JOB_FAILED -> ENDED;
             default -> MUTED;
         };
     }

@@ -26,9 +26,6 @@ public record NodeReports(List<String> receivers, List<Report> reports) {
     private static Report from(NodeStatus node, Report report) {
         boolean isMuted = node.maintenance().isPresent()
                 && AlertPolicy.of(report.problem().code()).source() != AlertPolicy.Source.NODE_UNMUTED;
-        String where = report.problem().subject().equals(node.name()) ? "" : "on " + node.name() + ": ";
-        return report.with(
-                isMuted ? Severity.INFO : report.severity(),
-                where + report.problem().message());
+        return report.on(node.name(), isMuted ? Severity.INFO : report.severity());
     }
 }

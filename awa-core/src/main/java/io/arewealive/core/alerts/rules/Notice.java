@@ -1,5 +1,6 @@
 package io.arewealive.core.alerts.rules;
 
+import io.arewealive.event.Event;
 import java.time.Instant;
 import java.util.List;
 
@@ -8,6 +9,9 @@ public sealed interface Notice {
 
     /** An alert was raised, or cleared. */
     record Transition(Alert alert) implements Notice {}
+
+    /** Cluster events, for a receiver that asks for them. */
+    record Events(List<Event> events) implements Notice {}
 
     /**
      * The open alerts, in place of many or lost transitions.

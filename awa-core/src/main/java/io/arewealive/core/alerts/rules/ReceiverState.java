@@ -2,6 +2,7 @@ package io.arewealive.core.alerts.rules;
 
 import io.arewealive.status.Severity;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Decides what this node sends to one receiver, one message at a time, from its {@link DirectAlerts} and from the cluster's log. Not thread-safe. */
@@ -9,8 +10,9 @@ public final class ReceiverState {
     private static final long DIRECT_EPOCH = 1;
     private static final Duration MAX_SEND_TIME = Duration.ofMinutes(1);
 
-    private final Delivery ofCluster;
-    private final Delivery direct;
+    private final Severity minimum;
+    private final Delivery ofCluster = new Delivery();
+    private final Delivery direct = new Delivery();
     private final SendPace pace;
     private Optional<Sending> sending = Optional.empty();
     private Optional<String> failure = Optional.empty();
@@ -24,16 +26,15 @@ public final class ReceiverState {
     private record Sending(Delivery delivery, Delivery.Step step, long sinceNanos) {}
 
     /**
-     * The stored alerts, as a node with a quorum sees them.
+     * The stored alerts or events, as a node with a quorum sees them.
      *
      * @param rank the number of online nodes with this receiver that come before this one
      */
-    public record Stored(AlertLog log, long epoch, Position position, int rank) {}
+    public record Stored(Backlog backlog, Position position, int rank) {}
 
     /** @param minimum the lowest severity that the receiver asks for */
     public ReceiverState(Severity minimum, long nowNanos) {
-        this.ofCluster = new Delivery(minimum);
-        this.direct = new Delivery(minimum);
+        this.minimum = minimum;
         this.pace = new SendPace(nowNanos);
     }
 
@@ -42,36 +43,37 @@ public final class ReceiverState {
      *
      * @param isFirst whether no online node that knows the direct alerts, and has this receiver, comes before this one
      */
-    public Optional<Notice> next(AlertLog directLog, boolean isFirst, Optional<Stored> stored, Observation now) {
-        followDirect(directLog, isFirst);
-        stored.ifPresent(each -> ofCluster.follow(each.position(), each.log(), each.epoch()));
-        boolean isDirectPending = hasAnnounced && direct.isPending(directLog, DIRECT_EPOCH);
+    public Optional<Notice> next(
+            AlertLog directLog, boolean isFirst, Optional<Stored> stored, long nowNanos, Instant now) {
+        var ofNode = new AlertBacklog(directLog, DIRECT_EPOCH, minimum);
+        followDirect(ofNode, isFirst);
+        stored.ifPresent(each -> ofCluster.follow(each.position(), each.backlog()));
+        boolean isDirectPending = hasAnnounced && direct.isPending(ofNode);
         if (!isDirectPending
-                && stored.filter(each -> !ofCluster.isPending(each.log(), each.epoch()))
-                        .isPresent()) {
+                && stored.filter(each -> !ofCluster.isPending(each.backlog())).isPresent()) {
             failure = Optional.empty(); // another node has delivered it
         }
-        long allowance = pace.allowance(now.nanos());
+        long allowance = pace.allowance(nowNanos);
         if (sending.isPresent() || allowance <= 0) {
             return Optional.empty();
         }
         if (isDirectPending) {
-            sending = direct.next(directLog, DIRECT_EPOCH, 0, Long.MAX_VALUE, now)
-                    .map(step -> new Sending(direct, step, now.nanos()));
+            sending = direct.next(ofNode, 0, Long.MAX_VALUE, nowNanos, now)
+                    .map(step -> new Sending(direct, step, nowNanos));
         } else {
-            sending = stored.flatMap(each -> ofCluster.next(each.log(), each.epoch(), each.rank(), allowance, now))
-                    .map(step -> new Sending(ofCluster, step, now.nanos()));
+            sending = stored.flatMap(each -> ofCluster.next(each.backlog(), each.rank(), allowance, nowNanos, now))
+                    .map(step -> new Sending(ofCluster, step, nowNanos));
         }
         return sending.map(each -> each.step().notice());
     }
 
     /** A node that has been the first one at any time of an episode announces all of it, so that no alarm stays without its recovery. */
-    private void followDirect(AlertLog log, boolean isFirst) {
-        direct.follow(new Position(DIRECT_EPOCH, skipped), log, DIRECT_EPOCH);
-        hasAnnounced |= isFirst && direct.isPending(log, DIRECT_EPOCH);
-        if (log.open().isEmpty() && !(hasAnnounced && direct.isPending(log, DIRECT_EPOCH))) {
+    private void followDirect(AlertBacklog backlog, boolean isFirst) {
+        direct.follow(new Position(DIRECT_EPOCH, skipped), backlog);
+        hasAnnounced |= isFirst && direct.isPending(backlog);
+        if (backlog.log().open().isEmpty() && !(hasAnnounced && direct.isPending(backlog))) {
             hasAnnounced = false;
-            skipped = log.last();
+            skipped = backlog.log().last();
         }
     }
 
@@ -81,11 +83,13 @@ public final class ReceiverState {
      * @param rejected which recipients of a mail the server has rejected for good
      */
     public void delivered(Optional<String> rejected, long nowNanos) {
+        boolean isForProgram = sending.filter(each -> each.step().notice() instanceof Notice.Events)
+                .isPresent();
         sending.ifPresent(each -> each.delivery().delivered(each.step()));
         sending = Optional.empty();
         failure = Optional.empty();
         rejection = rejected;
-        pace.delivered(nowNanos);
+        pace.delivered(!isForProgram, nowNanos);
     }
 
     public void failed(String cause, long nowNanos) {
@@ -94,9 +98,13 @@ public final class ReceiverState {
         pace.failed(nowNanos);
     }
 
-    /** Returns the position that the cluster has yet to store. */
-    public Optional<Position> unstored() {
-        return ofCluster.unstored();
+    /** Returns the position that the cluster has yet to store in place of this one. */
+    public Optional<Position> unstored(Position stored) {
+        return ofCluster.unstored(stored);
+    }
+
+    public boolean isSending() {
+        return sending.isPresent();
     }
 
     /** Returns why the receiver, or one of its recipients, does not get its messages. */

@@ -3,14 +3,20 @@ package io.arewealive.core.alerts.rules;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A problem that has outlasted its hold.
  *
  * @param since when it was first observed
+ * @param node the node that alone knows it, once the cluster has taken it over
  */
-public record Report(Problem problem, Instant since) {
+public record Report(Problem problem, Instant since, Optional<String> node) {
     private static final int MAX_TEXT = 500;
+
+    public Report(Problem problem, Instant since) {
+        this(problem, since, Optional.empty());
+    }
 
     /** Creates a report whose texts are short enough to be stored. */
     static Report of(Problem problem, Instant since) {
@@ -38,7 +44,23 @@ public record Report(Problem problem, Instant since) {
         return problem.severity();
     }
 
-    Report with(Severity severity, String message) {
-        return new Report(new Problem(problem.code(), severity, problem.subject(), message, problem.remedy()), since);
+    /** Returns the report as one of this node, which the message then names. */
+    Report on(String name, Severity severity) {
+        String where = problem.subject().equals(name) ? "" : prefix(name);
+        return new Report(
+                new Problem(problem.code(), severity, problem.subject(), where + problem.message(), problem.remedy()),
+                since,
+                Optional.of(name));
+    }
+
+    /** Returns the message without the name of the node. */
+    String plainMessage() {
+        String prefix =
+                node.map(Report::prefix).filter(problem.message()::startsWith).orElse("");
+        return problem.message().substring(prefix.length());
+    }
+
+    private static String prefix(String node) {
+        return "on " + node + ": ";
     }
 }

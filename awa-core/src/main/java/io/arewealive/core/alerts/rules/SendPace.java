@@ -24,8 +24,9 @@ public final class SendPace {
         return nowNanos - retryAtNanos < 0 ? 0 : MAX_AT_ONCE - missing;
     }
 
-    public void delivered(long nowNanos) {
-        fullAtNanos = nowNanos + Math.max(0, fullAtNanos - nowNanos) + REFILL_NANOS;
+    /** Records a success. A message that counts uses a token. */
+    public void delivered(boolean counts, long nowNanos) {
+        fullAtNanos = nowNanos + Math.max(0, fullAtNanos - nowNanos) + (counts ? REFILL_NANOS : 0);
         pauseNanos = MIN_PAUSE_NANOS;
     }
 

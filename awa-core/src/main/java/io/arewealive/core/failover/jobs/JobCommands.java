@@ -29,7 +29,7 @@ public final class JobCommands {
                     end.lease() == 0 ? outcome : new KvWrite.All(List.of(outcome, new KvWrite.Revoke(end.lease()))),
                     ended.event());
         } else if (write instanceof JobDecision.StoreJob store) {
-            return command(new KvWrite.All(store(store.entry(), store.job())), store.event());
+            return new Command.Write(new KvWrite.All(store(store.entry(), store.job())));
         } else if (write instanceof JobDecision.RenewRun renew) {
             return new Command.Write(new KvWrite.Renew(renew.lease()));
         }

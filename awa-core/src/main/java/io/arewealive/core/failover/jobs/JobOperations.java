@@ -50,7 +50,7 @@ public record JobOperations(JobSnapshot snapshot, Instant now) {
             case RESUME -> JobCommands.store(entry, entry.jobOrDefault().withPause(false));
             case FORGET -> forget(entry);
         };
-        return new Change(writes, JobEvents.ofOperation(entry, operation, author));
+        return new Change(writes, List.of(JobEvents.requested(entry.name(), operation, author)));
     }
 
     private List<KvWrite> request(JobEntry entry) {

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.jobs;
 
-import io.arewealive.core.failover.jobs.rules.JobEvents;
 import io.arewealive.core.failover.jobs.rules.JobHealth;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
@@ -9,6 +8,7 @@ import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
+import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -28,12 +28,14 @@ public final class JobProblems {
      * @param conflicts the jobs for which nodes have different schedules, with a description
      */
     public static List<Problem> of(
-            JobSection jobs, RecordSnapshot records, Map<String, String> conflicts, Wording wording) {
+            JobSection jobs, RecordSnapshot records, Map<String, String> conflicts, LostJobs lost, Wording wording) {
         List<Problem> problems = new ArrayList<>();
         for (JobStatus job : jobs.jobs()) {
             JobHealth.Failure failure = jobs.failures().get(job.name());
             if (failure == null || job.state() != JobState.RETRYING) {
-                of(job, wording).ifPresent(problems::add);
+                withLostInstance(job, records, lost, wording)
+                        .or(() -> of(job, wording))
+                        .ifPresent(problems::add);
             }
             if (failure != null) {
                 problems.add(unresolved(job, failure));
@@ -47,10 +49,27 @@ public final class JobProblems {
                         new Problem(
                                 ProblemCode.SCHEDULES_DIFFER,
                                 Severity.WARNING,
-                                JobEvents.subject(job),
+                                SubjectKind.JOB.of(job),
                                 "nodes have different schedules for it, and it runs at the times of each: " + schedules,
                                 "use the same schedule on all nodes; during an update this is resolved when the last old instance has ended")));
         return problems;
+    }
+
+    private static Optional<Problem> withLostInstance(
+            JobStatus job, RecordSnapshot records, LostJobs lost, Wording wording) {
+        if (job.state() != JobState.UNREGISTERED) {
+            return Optional.empty();
+        }
+        return records.find(JobRecords.JOBS, job.name())
+                .filter(stored -> !stored.isPaused())
+                .flatMap(lost::lostWith)
+                .map(node -> new Problem(
+                        ProblemCode.JOB_UNREGISTERED,
+                        Severity.WARNING,
+                        SubjectKind.JOB.of(job.name()),
+                        "it does not run, because its last instance was lost: " + node,
+                        "start an instance that has it; if it was removed for good: "
+                                + wording.name(Remedies.forgetJob(job.name()))));
     }
 
     private static Optional<Problem> of(JobStatus job, Wording wording) {
@@ -96,7 +115,7 @@ public final class JobProblems {
         return new Problem(
                 failure.isLost() ? ProblemCode.JOB_LOST : ProblemCode.JOB_FAILED,
                 Severity.WARNING,
-                JobEvents.subject(job.name()),
+                SubjectKind.JOB.of(job.name()),
                 failure.text(),
                 "see the log of its instance; this problem ends when a run succeeds");
     }
@@ -105,7 +124,7 @@ public final class JobProblems {
         return Optional.of(new Problem(
                 code,
                 job.state().isHealthy() ? Severity.INFO : Severity.WARNING,
-                JobEvents.subject(job.name()),
+                SubjectKind.JOB.of(job.name()),
                 message,
                 remedy));
     }
@@ -121,7 +140,7 @@ public final class JobProblems {
                         .ifPresent(why -> problems.add(new Problem(
                                 ProblemCode.RECORD_UNREADABLE,
                                 Severity.WARNING,
-                                JobEvents.subject(job),
+                                SubjectKind.JOB.of(job),
                                 "no run starts: " + why,
                                 "delete the record, and a new one is created: "
                                         + wording.name(Remedies.deleteRecord(type.key(job)))))));

@@ -90,7 +90,7 @@ public final class JobRecords {
                 .put("attempt", unless(1, run.attempt().number()))
                 .put("retries", unless(0, run.attempt().retries()))
                 .putTime("repeatAt", run.attempt().repeatAt())
-                .putTime("alerted", run.alerted())
+                .putTime("alerted", run.failingSince())
                 .putTime("lastSuccess", run.earlier().lastSuccess());
         if (!run.earlier().runs().isEmpty()) {
             fields.putObjects("earlier", run.earlier().runs(), JobRecords::writeEarlier);

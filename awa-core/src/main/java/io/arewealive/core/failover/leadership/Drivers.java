@@ -11,7 +11,6 @@ import io.arewealive.failover.LeadershipListener;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.part.Registration;
 import io.arewealive.status.Problem;
-import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +34,6 @@ final class Drivers {
     private final LeadershipController controller;
     private final Threads threads;
     private final ControllerContext context;
-    private final ProblemAlerts alerts;
     private final Map<String, DriverRun> localDrivers = new ConcurrentSkipListMap<>();
     private final Map<String, RemoteHookSession> attended = new ConcurrentSkipListMap<>();
 
@@ -52,7 +50,6 @@ final class Drivers {
         this.controller = controller;
         this.threads = threads;
         this.context = context;
-        this.alerts = new ProblemAlerts(context);
     }
 
     /** Records that the application also uses this leadership. */
@@ -186,17 +183,9 @@ final class Drivers {
                 .toList();
     }
 
-    /** Publishes an alert for each driver whose stop has begun to fail. Returns immediately. */
-    void raiseAlerts() {
-        alerts.update(problems().stream()
-                .filter(each -> each.severity() == Severity.CRITICAL)
-                .toList());
-    }
-
     /** Stops the drivers of this process, all at the same time. */
     void close() {
         localDrivers.values().forEach(run -> run.tell(Optional.empty()));
         localDrivers.values().forEach(DriverRun::close);
-        raiseAlerts();
     }
 }

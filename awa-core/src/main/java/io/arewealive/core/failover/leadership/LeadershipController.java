@@ -107,7 +107,6 @@ public final class LeadershipController {
 
     /** Called on the event loop's thread when a new snapshot of the node has been published. */
     public void snapshotChanged() {
-        drivers.raiseAlerts();
         callbacks.provideThread();
     }
 

@@ -4,6 +4,7 @@ import io.arewealive.core.failover.packages.host.ControlFile;
 import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -38,7 +39,7 @@ final class HostProblems {
         return new Problem(
                 ProblemCode.PACKAGE_LINK_DOWN,
                 isInMaintenance ? Severity.INFO : usual,
-                "package " + view.name(),
+                SubjectKind.PACKAGE.of(view.name()),
                 view.definition().describeLinkLoss() + " on " + view.nameOf(presence)
                         + (presence.mayRun() ? ", where it runs, so clients may not reach it" : ""),
                 "check the cable and the port of the switch"
@@ -61,7 +62,7 @@ final class HostProblems {
                 : Optional.of(new Problem(
                         ProblemCode.PACKAGE_FILES_DIFFER,
                         Severity.WARNING,
-                        "package " + view.name(),
+                        SubjectKind.PACKAGE.of(view.name()),
                         "its files differ in their resources: " + String.join("; ", variants.values()),
                         "copy the correct " + view.name() + ControlFile.EXTENSION + " to all hosts"));
     }

@@ -11,6 +11,7 @@ import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -64,7 +65,7 @@ public final class PackageProblems {
                 .ifPresent(why -> problems.add(new Problem(
                         ProblemCode.PACKAGE_NOT_STOPPED,
                         Severity.CRITICAL,
-                        "package " + name,
+                        SubjectKind.PACKAGE.of(name),
                         "it is not stopped on " + status.viewer()
                                 + ", which has no quorum, so another node may run it, too: " + why,
                         "stop it there manually")));
@@ -72,7 +73,7 @@ public final class PackageProblems {
                 .ifPresent(why -> problems.add(new Problem(
                         ProblemCode.PACKAGE_NOT_RECORDED,
                         Severity.CRITICAL,
-                        "package " + name,
+                        SubjectKind.PACKAGE.of(name),
                         "its state cannot be recorded, so it cannot start or move: " + why,
                         "remove the cause; the write is repeated automatically")));
         return problems;
@@ -95,7 +96,7 @@ public final class PackageProblems {
         return new Problem(
                 ProblemCode.PACKAGE_UNUSABLE,
                 isInMaintenance ? Severity.INFO : Severity.WARNING,
-                "package " + name,
+                SubjectKind.PACKAGE.of(name),
                 node + " does not start it: " + why,
                 "remove the cause on " + node + ", which tries again every few seconds");
     }
@@ -104,7 +105,7 @@ public final class PackageProblems {
         return new Problem(
                 ProblemCode.FENCE_UNAVAILABLE,
                 Severity.WARNING,
-                "package " + name,
+                SubjectKind.PACKAGE.of(name),
                 why,
                 "correct the script on all hosts");
     }
@@ -132,7 +133,7 @@ public final class PackageProblems {
     public static boolean isSuperseded(Problem problem, RecordSnapshot records, ClusterStatus status) {
         return problem.code() == ProblemCode.PACKAGE_FAILED
                 && PackageRecords.names(records).stream()
-                        .filter(name -> problem.subject().equals("package " + name))
+                        .filter(name -> problem.subject().equals(SubjectKind.PACKAGE.of(name)))
                         .map(name -> new PackageView(name, records, status, status.takenAt()))
                         .allMatch(PackageView::isInMaintenance);
     }
@@ -144,7 +145,7 @@ public final class PackageProblems {
                 .map(node -> new Problem(
                         ProblemCode.PACKAGE_BOUND,
                         Severity.INFO,
-                        "package " + each.name(),
+                        SubjectKind.PACKAGE.of(each.name()),
                         "bound to " + node + " by an operator: it returns there when that node has been back for 10 s",
                         "to cancel that: " + wording.name(Remedies.unbindPackage(each.name()))));
     }
@@ -156,7 +157,7 @@ public final class PackageProblems {
                 .map(rest -> new Problem(
                         ProblemCode.MAINTENANCE,
                         Severity.INFO,
-                        "package " + each.name(),
+                        SubjectKind.PACKAGE.of(each.name()),
                         "in maintenance until " + rest.until().truncatedTo(ChronoUnit.SECONDS)
                                 + (rest.reason().isEmpty() ? "" : " (" + rest.reason() + ")")
                                 + ": it is not checked, and no other node takes over"
@@ -179,7 +180,7 @@ public final class PackageProblems {
         return Optional.of(new Problem(
                 ProblemCode.PACKAGE_NOT_RUNNING,
                 Severity.WARNING,
-                "package " + view.name(),
+                SubjectKind.PACKAGE.of(view.name()),
                 "AWA has stopped it, and starts it "
                         + (view.resumption().isPresent()
                                 ? "again when all its servers and the packages before it run"
@@ -194,7 +195,7 @@ public final class PackageProblems {
                         .map(holder -> new Problem(
                                 ProblemCode.PACKAGE_RUNS_TWICE,
                                 Severity.CRITICAL,
-                                "package " + view.name(),
+                                SubjectKind.PACKAGE.of(view.name()),
                                 "it runs on " + view.nameOf(holder) + ", and may also run on " + view.nameOf(other)
                                         + ": " + other.problem().orElse(PackageSection.UNKNOWN_ON_LOST_NODE),
                                 "stop it on " + view.nameOf(other) + " manually, and check its data; or "
@@ -220,7 +221,7 @@ public final class PackageProblems {
                         return new Problem(
                                 ProblemCode.PACKAGE_BLOCKED,
                                 Severity.CRITICAL,
-                                "package " + view.name(),
+                                SubjectKind.PACKAGE.of(view.name()),
                                 node
                                         + " holds it and is lost, so it is unknown whether it still runs, and no other node takes over",
                                 remedy);
@@ -228,7 +229,7 @@ public final class PackageProblems {
                     return new Problem(
                             ProblemCode.PACKAGE_BLOCKED,
                             Severity.CRITICAL,
-                            "package " + view.name(),
+                            SubjectKind.PACKAGE.of(view.name()),
                             "it may still run on " + node + ", so no other node starts it: "
                                     + each.problem().orElse(PackageSection.UNKNOWN_ON_LOST_NODE)
                                     + (each.failedFences() > 0
@@ -250,7 +251,7 @@ public final class PackageProblems {
                 .map(each -> new Problem(
                         ProblemCode.PACKAGE_NODE_LOST,
                         Severity.WARNING,
-                        "package " + view.name(),
+                        SubjectKind.PACKAGE.of(view.name()),
                         "its state is unknown, because its node is lost: " + view.nameOf(each),
                         afterLease(view, each)));
     }
@@ -284,7 +285,7 @@ public final class PackageProblems {
                 .map(each -> new Problem(
                         ProblemCode.PACKAGE_UNCONFIRMED,
                         Severity.WARNING,
-                        "package " + view.name(),
+                        SubjectKind.PACKAGE.of(view.name()),
                         "an operator has declared it stopped on " + view.nameOf(each)
                                 + ", but that node does not confirm it",
                         "repair its stop and status commands there; until then that node does not start it"));
@@ -304,7 +305,7 @@ public final class PackageProblems {
                 && view.presences().filter(view::hasLease).anyMatch(Presence::lacksLink)) {
             return Optional.empty(); // HostProblems reports that
         }
-        String subject = "package " + each.name();
+        String subject = SubjectKind.PACKAGE.of(each.name());
         if (each.state() == PackageState.WAITING && isBeingHandedOver(view)) {
             return Optional.of(new Problem(
                     ProblemCode.PACKAGE_NOT_RUNNING,

@@ -1,5 +1,6 @@
 package io.arewealive.core.node.api;
 
+import io.arewealive.core.alerts.SharedProblems;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.controller.MajorityClock;
@@ -7,6 +8,7 @@ import io.arewealive.core.failover.jobs.JobEntries;
 import io.arewealive.core.failover.jobs.JobProblems;
 import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.jobs.JobSection;
+import io.arewealive.core.failover.jobs.LostJobs;
 import io.arewealive.core.failover.leadership.LeaderTaskProblems;
 import io.arewealive.core.failover.leadership.LeadershipView;
 import io.arewealive.core.failover.leadership.VacantLeaderships;
@@ -56,6 +58,7 @@ public final class StatusAssembler {
     private final ReplicatedRecords records;
     private final ServiceSection services;
     private final VacantLeaderships vacancies;
+    private final LostJobs lostJobs;
     private final Supplier<Instant> wall;
     private final HeapCheck heap = HeapCheck.ofProcess();
     private final Map<String, List<Problem>> byInterface = new ConcurrentHashMap<>();
@@ -88,6 +91,7 @@ public final class StatusAssembler {
         this.threads = threads;
         this.wall = wall;
         this.vacancies = new VacantLeaderships(threads::nowNanos);
+        this.lostJobs = new LostJobs(() -> snapshots.latest().clusterEvents());
         this.services = new ServiceSection(wall);
     }
 
@@ -108,6 +112,11 @@ public final class StatusAssembler {
 
     /** Returns the status according to the latest snapshot. */
     public ClusterStatus status() {
+        return SharedProblems.addTo(observed(), records.snapshot());
+    }
+
+    /** Returns the same without the problems that only other nodes observe. */
+    public ClusterStatus observed() {
         ClusterStatus status = snapshots.latest().status();
         List<Problem> added = new ArrayList<>();
         Duration age = snapshots.age();
@@ -119,7 +128,7 @@ public final class StatusAssembler {
 
     /** Returns the complete status for one that the loop has just provided. */
     public ClusterStatus assemble(ClusterStatus answered) {
-        return assemble(answered, new ArrayList<>());
+        return SharedProblems.addTo(assemble(answered, new ArrayList<>()), records.snapshot());
     }
 
     private static Problem outdated(String viewer, Duration age) {
@@ -231,7 +240,7 @@ public final class StatusAssembler {
                         JobEntries.snapshot(now, status, status.quorum()),
                         wall.get().plusMillis(MajorityClock.offsetMillis(status)))
                 : JobSection.EMPTY;
-        added.addAll(JobProblems.of(jobs, now, scheduleConflicts.get(), wording(status)));
+        added.addAll(JobProblems.of(jobs, now, scheduleConflicts.get(), lostJobs, wording(status)));
         return jobs;
     }
 

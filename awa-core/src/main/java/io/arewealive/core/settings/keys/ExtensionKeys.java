@@ -213,7 +213,7 @@ public final class ExtensionKeys {
                 KeySpec.of(
                                 "awa.snmp.trap.NAME.events",
                                 ValueTypes.listOf(ValueTypes.text("an event type")),
-                                "Types of the events that are sent; all if not set.")
+                                "Types of the events that are sent, and awa.alert for all other alerts; all if not set.")
                         .forModule(SNMP));
     }
 

@@ -171,7 +171,7 @@ public final class Keys {
     static final KeySpec<Duration> NOTIFY_HOLD = KeySpec.of(
                     ReplicatedSettings.NOTIFY_HOLD,
                     ValueTypes.duration("0ms", "10m"),
-                    "How long a node must be lost before an alert is raised; a shorter stall is reported when it is over, without an alert.")
+                    "How long a problem, such as a lost node, must last before it raises an alert.")
             .defaultsTo(ReplicatedSettings.NOTIFY_HOLD_DEFAULT)
             .asClusterWide();
 

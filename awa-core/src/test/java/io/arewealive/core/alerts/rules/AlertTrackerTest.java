@@ -62,6 +62,15 @@ class AlertTrackerTest {
     }
 
     @Test
+    void failuresOfWhatFlapsAreOneAlertUnlessOneLasts() {
+        Problem flapping = problem(ProblemCode.SERVICE_FLAPPING, WARNING, "a");
+        Problem down = problem(ProblemCode.SERVICE_DOWN, CRITICAL, "a");
+
+        assertEquals(List.of("warning a"), run(100, flapping, down));
+        assertEquals(List.of("critical a"), run(30, flapping, down));
+    }
+
+    @Test
     void holdBeginsAgainAfterAnInterruption() {
         Problem offline = problem(ProblemCode.NODE_OFFLINE, CRITICAL, "a");
         run(4, offline);

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,7 @@ class ReceiverStateTest {
     private AlertLog log = AlertLog.EMPTY;
     private AlertLog direct = AlertLog.EMPTY;
     private Position stored = new Position(1, 0);
+    private Severity minimum = WARNING;
     private long epoch = 1;
     private int rank;
     private boolean isDown;
@@ -32,9 +32,8 @@ class ReceiverStateTest {
         List<String> accepted = new ArrayList<>();
         for (long end = second + seconds; second < end; second++) {
             log = log.pruned(0, time());
-            var now = new Observation(List.of(), Duration.ZERO, nanos(), time());
-            Optional<Notice> notice =
-                    state.next(direct, rank == 0, Optional.of(new ReceiverState.Stored(log, epoch, stored, rank)), now);
+            Optional<Notice> notice = state.next(
+                    direct, rank == 0, Optional.of(new ReceiverState.Stored(backlog(), stored, rank)), nanos(), time());
             attempts += notice.isPresent() ? 1 : 0;
             if (notice.isPresent() && isDown) {
                 state.failed("it is down", nanos());
@@ -42,7 +41,7 @@ class ReceiverStateTest {
                 accepted.add(describe(notice.get()));
                 state.delivered(Optional.empty(), nanos());
             }
-            stored = state.unstored().orElse(stored);
+            stored = state.unstored(stored).orElse(stored);
         }
         return accepted;
     }
@@ -54,6 +53,10 @@ class ReceiverStateTest {
         }
         Alert alert = ((Notice.Transition) notice).alert();
         return (alert.isOpen() ? "+" : "-") + alert.report().problem().subject();
+    }
+
+    private Backlog backlog() {
+        return new AlertBacklog(log, epoch, minimum);
     }
 
     private long nanos() {
@@ -117,12 +120,12 @@ class ReceiverStateTest {
     @Test
     void newReceiverGetsASummaryOnlyIfAlertsAreOpen() {
         log = cleared(raised(log, "a", WARNING), "a");
-        stored = Position.initial(log, epoch);
+        stored = backlog().initial();
         assertEquals(List.of(), run(5));
 
         log = raised(log, "b", WARNING);
         state = new ReceiverState(WARNING, nanos());
-        stored = Position.initial(log, epoch);
+        stored = backlog().initial();
         assertEquals(List.of("gap, 1 open"), run(5));
     }
 
@@ -146,7 +149,7 @@ class ReceiverStateTest {
 
     @Test
     void receiverOfCriticalAlertsSkipsWarnings() {
-        state = new ReceiverState(CRITICAL, 0);
+        minimum = CRITICAL;
         IntStream.range(0, 50).forEach(i -> log = raised(log, "s" + i, WARNING));
         log = cleared(raised(log, "c", CRITICAL), "s1");
 

@@ -54,7 +54,7 @@ class JobAttemptsTest {
         b.succeed();
 
         assertEquals(List.of("2h#1", "2h#2", "2h#3", "26h#1"), cluster.runs());
-        assertEquals(List.of("failed", "over"), cluster.alerts());
+        assertEquals(List.of("failed", "over"), cluster.alertsAfterHold());
     }
 
     @ParameterizedTest
@@ -70,7 +70,7 @@ class JobAttemptsTest {
         cluster.run(500);
 
         assertEquals(reruns ? List.of("2h#1", "2h#2") : List.of("2h#1"), cluster.runs());
-        assertEquals(reruns ? List.of() : List.of("lost"), cluster.alerts());
+        assertEquals(reruns ? List.of() : List.of("lost"), cluster.alertsAfterHold());
     }
 
     @Test
@@ -83,7 +83,7 @@ class JobAttemptsTest {
         }
 
         assertEquals(11, cluster.begun.size());
-        assertEquals(List.of("lost"), cluster.alerts());
+        assertEquals(List.of("lost"), cluster.alertsAfterHold());
     }
 
     @ParameterizedTest
@@ -112,7 +112,7 @@ class JobAttemptsTest {
         cluster.run(500);
 
         assertEquals(List.of("2h#1", "2h#2"), cluster.runs());
-        assertEquals(List.of(), cluster.alerts());
+        assertEquals(List.of(), cluster.alertsAfterHold());
     }
 
     @Test
@@ -150,6 +150,6 @@ class JobAttemptsTest {
         a.fail();
 
         assertEquals(List.of("2h#1", "2h#1", "2h#2"), cluster.runs());
-        assertEquals(List.of("failed"), cluster.alerts());
+        assertEquals(List.of("failed"), cluster.alertsAfterHold());
     }
 }

@@ -4,7 +4,6 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
-import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.core.failover.jobs.rules.JobSnapshot;
@@ -19,7 +18,6 @@ import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.Interruption;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
-import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,10 +38,10 @@ final class JobCluster {
 
     final KvState store = new KvState();
     final List<JobDecision.Begin> begun = new ArrayList<>();
-    final List<ClusterEventDraft> events = new ArrayList<>();
     final Instance a = new Instance(1, "a");
     final Instance b = new Instance(2, "b");
     private final Map<Long, RecordSnapshot> recordsByRevision = new HashMap<>();
+    private final JobAlerts alerts = new JobAlerts();
     long millis;
     Instant skippedUntil = Instant.MIN;
 
@@ -158,6 +156,9 @@ final class JobCluster {
             Stream.of(a, b)
                     .filter(node -> node.state == NodeState.ONLINE && !node.isEarlierVersion && node.isAwake())
                     .forEach(Instance::decide);
+            if (millis % 100 == 0) {
+                alerts.observe(shown(), records(), b.isConnected, now());
+            }
         }
     }
 
@@ -177,9 +178,7 @@ final class JobCluster {
 
     Outcome apply(Command command) {
         if (command instanceof Command.WriteAndPublish publish) {
-            Outcome outcome = apply(new Command.Write(publish.write()));
-            events.addAll(outcome.isDone() ? publish.events() : List.of());
-            return outcome;
+            return apply(new Command.Write(publish.write()));
         }
         return store.apply(((Command.Write) command).write(), WRITER).outcome(CommandId.madeAt(0), false);
     }
@@ -203,14 +202,13 @@ final class JobCluster {
                 .toList();
     }
 
-    /** Returns the states in alerts, and their ends. */
+    /** Waits for the hold, and returns the states in alerts, and their ends. */
+    List<String> alertsAfterHold() {
+        run(JobAlerts.HOLD_MILLIS);
+        return alerts();
+    }
+
     List<String> alerts() {
-        return events.stream()
-                .filter(event ->
-                        event.severity() != Severity.INFO || event.details().containsKey("over"))
-                .map(event -> event.severity() == Severity.INFO
-                        ? "over"
-                        : event.details().get("state"))
-                .toList();
+        return alerts.states();
     }
 }

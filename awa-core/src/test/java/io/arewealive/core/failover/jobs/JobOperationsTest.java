@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.state.Turnover;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.core.failover.jobs.rules.JobSnapshot;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.records.StoredTexts;
 import io.arewealive.core.remedy.Wording;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventStream;
+import io.arewealive.event.EventType;
 import io.arewealive.failover.JobOperation;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.Schedule;
@@ -23,6 +27,7 @@ import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What operators see of a job, and what they can do. */
@@ -37,6 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class JobOperationsTest {
     private static final Schedule NIGHTLY = Schedule.cron("0 2 * * *", ZoneOffset.UTC);
 
+    private final List<Event> events = new ArrayList<>();
     private final JobCluster cluster = new JobCluster();
     private final JobCluster.Instance a = cluster.a;
     private final JobCluster.Instance b = cluster.b;
@@ -76,7 +83,7 @@ class JobOperationsTest {
         cluster.run(5_000);
 
         assertEquals(List.of("26h#1"), cluster.runs());
-        assertEquals(List.of(), cluster.alerts());
+        assertEquals(List.of(), cluster.alertsAfterHold());
     }
 
     @Test
@@ -95,7 +102,25 @@ class JobOperationsTest {
         cluster.operate(JobOperation.FORGET);
 
         assertEquals(List.of(), cluster.store.withPrefix("awa/"));
-        assertEquals(List.of("failed", "over"), cluster.alerts());
+        assertEquals(List.of("failed", "over"), cluster.alertsAfterHold());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOST, WARNING", "LEFT, INFO"})
+    void jobWhoseLastInstanceWasLostIsAWarningUntilItIsPaused(Turnover.Kind departure, Severity expected) {
+        cluster.runAt(1);
+        a.state = NodeState.LEFT;
+        Map<String, String> details = Map.of("turnover", departure.name(), "node", a.id.toString());
+        events.add(new Event(
+                EventStream.CLUSTER, 1, cluster.now(), EventType.TABLE_CHANGE, Severity.INFO, "a", "", details));
+        cluster.runAt(100);
+        assertEquals(
+                List.of(ProblemCode.JOB_UNREGISTERED, expected),
+                List.of(problem().code(), problem().severity()));
+
+        cluster.operate(JobOperation.PAUSE);
+
+        assertEquals(List.of(), warnings());
     }
 
     @Test
@@ -107,7 +132,7 @@ class JobOperationsTest {
 
         cluster.operate(JobOperation.FORGET);
 
-        assertEquals(List.of(), cluster.alerts());
+        assertEquals(List.of(), cluster.alertsAfterHold());
     }
 
     @Test
@@ -129,7 +154,7 @@ class JobOperationsTest {
         a.state = NodeState.ONLINE;
         cluster.run(5_000);
 
-        assertEquals(List.of("overdue", "over"), cluster.alerts());
+        assertEquals(List.of("overdue", "over"), cluster.alertsAfterHold());
     }
 
     @Test
@@ -139,7 +164,7 @@ class JobOperationsTest {
         assertEquals(JobState.RUNNING, cluster.job().state());
         cluster.run(12_000);
 
-        assertEquals(List.of("hanging"), cluster.alerts());
+        assertEquals(List.of("hanging"), cluster.alertsAfterHold());
     }
 
     @Test
@@ -188,7 +213,7 @@ class JobOperationsTest {
         cluster.runAt(3);
         a.succeed();
         cluster.run(30_000);
-        assertEquals(List.of("hanging", "over"), cluster.alerts());
+        assertEquals(List.of("hanging", "over"), cluster.alertsAfterHold());
     }
 
     @Test
@@ -236,6 +261,11 @@ class JobOperationsTest {
     }
 
     private List<Problem> problems() {
-        return JobProblems.of(cluster.shown(), RecordSnapshot.of(cluster.store), Map.of(), Wording.COMMANDS);
+        return JobProblems.of(
+                cluster.shown(),
+                RecordSnapshot.of(cluster.store),
+                Map.of(),
+                new LostJobs(() -> events),
+                Wording.COMMANDS);
     }
 }

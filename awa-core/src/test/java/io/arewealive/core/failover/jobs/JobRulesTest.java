@@ -288,12 +288,12 @@ class JobRulesTest {
     }
 
     @Test
-    void overdueJobIsAnAlertOnlyAfterThreeSeconds() {
+    void overdueJobIsAnAlertOnlyAfterTheHold() {
         a.state = NodeState.OFFLINE;
         cluster.millis = HOUR + 20_000;
 
-        cluster.run(3_000);
-        assertEquals(List.of(List.of(), cluster.nanos()), List.of(cluster.alerts(), cluster.b.rules.deadlineNanos()));
+        cluster.run(5_000);
+        assertEquals(List.of(), cluster.alerts());
         cluster.run(10);
 
         assertEquals(List.of("overdue"), cluster.alerts());

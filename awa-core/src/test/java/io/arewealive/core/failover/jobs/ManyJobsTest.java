@@ -116,20 +116,6 @@ class ManyJobsTest {
     }
 
     @Test
-    void alertsOfManyOverdueJobsAreWrittenInPortions() {
-        running.clear();
-        running.put(id(3), new ScheduleRules(1, "", new LeaseTiming(Duration.ofSeconds(2))));
-        members.put(id(3), new JobSnapshot.Member("without-jobs", NodeState.ONLINE, false));
-        mostPending = 0;
-
-        runAt(1, 45_000);
-
-        assertEquals(100, mostPending);
-        assertTrue(snapshot(id(3)).entries().values().stream()
-                .noneMatch(entry -> entry.get().jobOrDefault().alert().isEmpty()));
-    }
-
-    @Test
     void dueTimesAreFoundAgainAfterTheClockWasAhead() {
         wall = Instant.EPOCH.plus(Duration.ofMinutes(330));
         run(100);

@@ -34,7 +34,7 @@ class RunLimitTest {
         assertEquals(200, cluster.begun.size());
         assertEquals(200, Set.copyOf(cluster.begun).size());
         assertEquals(5, cluster.mostRuns);
-        assertEquals(0, cluster.alerts);
+        assertEquals(List.of(), cluster.alerts.states());
     }
 
     @Test
@@ -54,10 +54,10 @@ class RunLimitTest {
         cluster.register(2, job -> HOURLY.skippingMissed());
 
         cluster.runAt(1, 9 * 60);
-        assertEquals(0, cluster.alerts);
+        assertEquals(List.of(), cluster.alerts.states());
         cluster.run(2 * 60);
 
-        assertEquals(1, cluster.alerts);
+        assertEquals(List.of("overdue"), cluster.alerts.states());
         assertTrue(cluster.shown().jobs().toString().contains("awa.jobs.max-running"));
     }
 

@@ -33,7 +33,7 @@ final class TenantJobs {
     final KvState store = new KvState();
     final List<ScheduleRules> nodes = new ArrayList<>();
     final List<String> begun = new ArrayList<>();
-    int alerts;
+    final JobAlerts alerts = new JobAlerts();
     int mostRuns;
     boolean hasQuorum = true;
     int refusedAsFull;
@@ -88,6 +88,9 @@ final class TenantJobs {
                 rules.decide(snapshot(i), now.toEpochMilli() * 1_000_000, now)
                         .forEach(decision -> execute(rules, decision));
             }
+            if (now.getNano() == 0) {
+                alerts.observe(shown(), records.snapshot(), hasQuorum, now);
+            }
         }
     }
 
@@ -115,7 +118,6 @@ final class TenantJobs {
             rules.written(write.number(), new Outcome.Unknown(CommandId.madeAt(0), "no answer"));
             after(Duration.ofSeconds(1), () -> apply(JobCommands.writeOf(write)));
         } else if (decision instanceof JobDecision.Write write) {
-            alerts += write instanceof JobDecision.StoreJob job && job.event().isPresent() ? 1 : 0;
             after(Duration.ZERO, () -> rules.written(write.number(), apply(JobCommands.writeOf(write))));
         }
     }

@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.machine.status;
 import io.arewealive.core.consensus.state.EventLog;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
+import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -38,7 +39,7 @@ final class PackageCrashes {
                 found.add(new Problem(
                         ProblemCode.PACKAGE_FAILED,
                         Severity.WARNING,
-                        "package " + name,
+                        SubjectKind.PACKAGE.of(name),
                         "it has crashed " + count + " times within " + LostInstances.SHOWN.toMinutes() + " minutes",
                         "see its events and its log; this warning ends when it runs steadily"));
             }

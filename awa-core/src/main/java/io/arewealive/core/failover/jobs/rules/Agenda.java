@@ -97,11 +97,6 @@ final class Agenda {
         areAllDue = false;
     }
 
-    /** Returns whether any job waits for something else than its due time. */
-    boolean hasShortWaits() {
-        return !monotonic.isEmpty();
-    }
-
     long deadlineNanos(long nowNanos, Instant wall) {
         long due = wallClock
                 .first()

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.jobs.rules;
 
-import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.failover.JobRun;
 import io.arewealive.internal.Interruption;
 import java.time.Duration;
@@ -32,7 +31,7 @@ public sealed interface JobDecision {
     record ReleaseRun(long number, long lease) implements Write {}
 
     /** Writes the record of a job. */
-    record StoreJob(long number, JobEntry entry, StoredJob job, Optional<ClusterEventDraft> event) implements Write {}
+    record StoreJob(long number, JobEntry entry, StoredJob job) implements Write {}
 
     /** Runs a job. The end is reported to {@link ScheduleRules#ended}. */
     record Begin(String name, Instant due, int attempt, long token) implements JobDecision, JobRun {}

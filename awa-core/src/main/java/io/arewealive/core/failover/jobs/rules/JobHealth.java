@@ -45,11 +45,11 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
      */
     public record Failure(boolean isLost, String text) {}
 
-    /** Returns the latest failure if no run has succeeded since an alert, unless the job is paused. The history may have given way. */
+    /** Returns the latest failure if no run has succeeded since, unless the job is paused. The history may have given way. */
     public Optional<Failure> unresolvedFailure() {
         return entry.run()
                 .filter(run ->
-                        run.alerted().isPresent() && !entry.jobOrDefault().isPaused())
+                        run.failingSince().isPresent() && !entry.jobOrDefault().isPaused())
                 .map(run -> run.history(entry.name()).runs().stream()
                         .filter(each -> each.outcome() != RunState.RUNNING)
                         .findFirst()
@@ -69,7 +69,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
             return status(JobState.UNKNOWN, next, Optional.empty());
         }
         if (state == JobState.RUNNING) {
-            Optional<String> hang = run.filter(this::hangs)
+            Optional<String> hang = run.filter(each -> hangs(entry, each, now))
                     .map(each -> "the run of " + each.due() + " has not ended: " + each.name() + " began it at "
                             + each.began().truncatedTo(ChronoUnit.SECONDS));
             boolean dependsOnEnd = entry.times().filter(DueTimes::isFixedDelay).isPresent();
@@ -133,16 +133,17 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
         return entry.lease().isEmpty() && possible.plus(TOLERANCE).isBefore(now);
     }
 
-    private boolean hangs(ScheduledRun run) {
-        OptionalLong limit = definition().timeLimitMillis();
+    /** Returns whether a run that is still in progress at this time hangs. */
+    static boolean hangs(JobEntry entry, ScheduledRun run, Instant now) {
+        OptionalLong limit = entry.jobOrDefault().definition().timeLimitMillis();
         return limit.isPresent()
                 ? run.began().plusMillis(limit.getAsLong()).plus(TOLERANCE).isBefore(now)
                 : entry.times()
-                        .filter(times -> overruns(times, times.after(run.began())))
+                        .filter(times -> overruns(times, times.after(run.began()), now))
                         .isPresent();
     }
 
-    private boolean overruns(DueTimes times, Instant nextDue) {
+    private static boolean overruns(DueTimes times, Instant nextDue, Instant now) {
         if (times.isFixedDelay()) {
             return nextDue.plus(MAX_OVERRUN_OF_DELAY).isBefore(now);
         }
@@ -153,7 +154,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
     }
 
     /** Returns a request that a recovery has skipped, or a due time unless a later run is due within a minute. */
-    Optional<Instant> skippedDue() {
+    private Optional<Instant> skippedDue() {
         return entry.times()
                 .filter(times ->
                         definition().catchesUp() && entry.doneUntil(times, now).isBefore(snapshot.skippedUntil()))

@@ -97,6 +97,6 @@ final class JobRegistrations {
                 notBeforeNanos.put(entry.name(), nowNanos + RETRY_NANOS);
             }
         });
-        return new JobDecision.StoreJob(number, entry, job, Optional.empty());
+        return new JobDecision.StoreJob(number, entry, job);
     }
 }

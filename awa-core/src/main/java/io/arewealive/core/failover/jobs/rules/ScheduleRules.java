@@ -58,7 +58,6 @@ public final class ScheduleRules {
     /** The jobs whose last run is being stored in a smaller form. */
     private final Set<String> trimming = new HashSet<>();
 
-    private final JobWatch watch = new JobWatch();
     private final List<JobDecision> decisions = new ArrayList<>();
 
     private long deadline = Long.MAX_VALUE;
@@ -190,7 +189,7 @@ public final class ScheduleRules {
     }
 
     /**
-     * Returns what to do now. Call it at least every ten seconds, because alerts have no deadline.
+     * Returns what to do now.
      *
      * @param wall the wall-clock time, which determines what is due
      */
@@ -205,9 +204,7 @@ public final class ScheduleRules {
             queue.advance(runWrites, evaluate);
         }
         agenda.evaluated();
-        decisions.addAll(watch.decide(
-                snapshot, !writes.isEmpty() || !decisions.isEmpty() || agenda.hasShortWaits(), nowNanos, wall));
-        deadline = Math.min(agenda.deadlineNanos(nowNanos, wall), watch.deadlineNanos());
+        deadline = agenda.deadlineNanos(nowNanos, wall);
         boolean hasJobs = !jobs.isEmpty() || !snapshot.entries().isEmpty();
         isWaitingForOthers = !waitingForOthers.isEmpty() || (hasJobs && !snapshot.quorum());
         List<JobDecision> now = List.copyOf(decisions);
@@ -466,7 +463,7 @@ public final class ScheduleRules {
                     true,
                     next.attempt().begun(job.definition.options(), wall),
                     earlier.limitedTo(historySize(snapshot)),
-                    entry.run().flatMap(ScheduledRun::alerted));
+                    entry.run().flatMap(ScheduledRun::failingSince));
             RunTiming timing = timing(job, next.due());
             job.claimed(entry.runRevision(), nowNanos, timing);
             decisions.add(new JobDecision.ClaimRun(

@@ -25,7 +25,7 @@ import java.util.OptionalLong;
  * @param message what went wrong
  * @param isLeased whether the run began with a {@link RunLease}; those of earlier versions have none
  * @param earlier the runs before this one
- * @param alerted when the last run that raised an alert began, unless one has succeeded since
+ * @param failingSince when the first run began that has failed for good or has hung, unless one has succeeded since
  */
 public record ScheduledRun(
         String schedule,
@@ -40,7 +40,7 @@ public record ScheduledRun(
         boolean isLeased,
         Attempt attempt,
         RunHistory earlier,
-        Optional<Instant> alerted) {
+        Optional<Instant> failingSince) {
 
     /** Returns whether both describe the same run, in whatever state. */
     boolean isSameAs(ScheduledRun other) {
@@ -66,7 +66,7 @@ public record ScheduledRun(
                 isLeased,
                 attempt,
                 earlier,
-                alerted);
+                failingSince);
     }
 
     ScheduledRun endedAs(Optional<String> failure, Attempt result, Instant when) {
@@ -84,10 +84,10 @@ public record ScheduledRun(
                 isLeased,
                 result,
                 earlier,
-                alerted);
+                failingSince);
     }
 
-    ScheduledRun withAlert(Optional<Instant> time) {
+    ScheduledRun withFailingSince(Optional<Instant> time) {
         return new ScheduledRun(
                 schedule, due, node, name, start, state, began, ended, message, isLeased, attempt, earlier, time);
     }
@@ -106,7 +106,7 @@ public record ScheduledRun(
                 isLeased,
                 attempt,
                 earlier.limitedTo(0),
-                alerted);
+                failingSince);
     }
 
     /** Returns the beginning of a message. */

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param since from when its due times count; present until it has run by this schedule
  * @param nodes the nodes that have it; the definition is that of the last one
  * @param requested the due time of a run that an operator has requested
- * @param alert identifies the open alert of the {@link JobWatch}; empty if there is none
+ * @param alert what nodes of earlier versions have announced; only kept, so that they do not repeat it
  */
 public record StoredJob(
         JobDefinition definition,
@@ -37,10 +37,6 @@ public record StoredJob(
 
     StoredJob withNodes(List<NodeId> others) {
         return new StoredJob(definition, since, others, isPaused, requested, alert);
-    }
-
-    StoredJob withAlert(String other) {
-        return new StoredJob(definition, since, nodes, isPaused, requested, other);
     }
 
     public StoredJob withPause(boolean paused) {

@@ -7,7 +7,6 @@ import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.agents.FenceAgent;
 import io.arewealive.core.failover.agents.FenceChain;
 import io.arewealive.core.failover.agents.FenceFile;
-import io.arewealive.core.failover.leadership.ProblemAlerts;
 import io.arewealive.core.failover.packages.rules.CallResult;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.status.NodeState;
@@ -37,7 +36,6 @@ public final class FenceDevices implements AutoCloseable {
     private final Threads threads;
     private final NodeExec exec;
     private final ControllerContext node;
-    private final ProblemAlerts alerts;
     private final Thread thread;
     private volatile FenceFile file;
     private volatile List<Problem> problems = List.of();
@@ -50,7 +48,6 @@ public final class FenceDevices implements AutoCloseable {
         this.threads = threads;
         this.exec = exec;
         this.node = node;
-        this.alerts = new ProblemAlerts(node);
         this.file = FenceFile.read(path);
         this.thread = threads.restarting("awa-fence-devices-" + threads.node(), this::run);
         thread.start();
@@ -110,7 +107,6 @@ public final class FenceDevices implements AutoCloseable {
                             "correct " + file.file() + " or the device; the check is repeated within ten minutes")));
         }
         problems = found;
-        alerts.update(found);
     }
 
     /** Returns the other nodes that run, are not in maintenance, and may have packages. Many hosts cannot reach their own device. */

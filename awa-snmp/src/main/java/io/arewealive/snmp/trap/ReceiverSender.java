@@ -1,17 +1,22 @@
 package io.arewealive.snmp.trap;
 
+import io.arewealive.event.Event;
 import io.arewealive.snmp.agent.EngineIdentity;
 import io.arewealive.snmp.agent.MessageOutcome;
 import io.arewealive.snmp.agent.Session;
+import io.arewealive.spi.EventReceiver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.snmp4j.CommunityTarget;
@@ -24,50 +29,59 @@ import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.UdpAddress;
 
 /**
- * The pending notifications for one receiver, and the thread that sends them in order.
- *
- * <p>A notification that fails is repeated for 15 minutes at increasing intervals. If more than {@link #MAX_PENDING} are pending, the oldest is
- * dropped. After three failed attempts, the receiver is logged once; it is logged again when a notification succeeds.
+ * Sends notifications to one receiver in order, on a thread of its own. Each is attempted three times. The receiver is then logged once, and again
+ * when a notification succeeds.
  */
-final class ReceiverQueue implements AutoCloseable {
-
-    static final int MAX_PENDING = 256;
-
-    private static final Logger LOG = LoggerFactory.getLogger(ReceiverQueue.class);
+final class ReceiverSender implements EventReceiver, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ReceiverSender.class);
+    private static final int MAX_PENDING = 256;
     private static final long INITIAL_INTERVAL_MILLIS = 1_000;
-    private static final long MAX_INTERVAL_MILLIS = 30_000;
-    private static final int ATTEMPTS_BEFORE_WARNING = 3; // before a warning is logged
-    private static final long MAX_RETRY_NANOS = 900_000_000_000L;
+    private static final int ATTEMPTS = 3;
 
     private final Receiver receiver;
+    private final NotificationSelector selector;
+    private final BiFunction<String, Event, PDU> content;
     private final EngineIdentity identity;
     private final Session session;
-    private final BlockingQueue<Notification> queue = new ArrayBlockingQueue<>(MAX_PENDING);
+    private final BlockingQueue<Batch> queue = new ArrayBlockingQueue<>(MAX_PENDING);
     private final Thread thread;
     private volatile boolean closed;
-    private long lost; // guarded by this
-    private int pending; // including the one that is being sent; guarded by this
+    private int pending; // including the batch that is being sent; guarded by this
     private volatile boolean isFailureLogged;
 
-    ReceiverQueue(Receiver receiver, EngineIdentity identity, Session session, ThreadFactory threads) {
+    private record Batch(List<Event> events, Consumer<Optional<String>> then) {}
+
+    /** @param content creates the notification of a name for an event */
+    ReceiverSender(
+            Receiver receiver,
+            BiFunction<String, Event, PDU> content,
+            EngineIdentity identity,
+            Session session,
+            ThreadFactory threads) {
         this.receiver = receiver;
+        this.selector = new NotificationSelector(receiver.types());
+        this.content = content;
         this.identity = identity;
         this.session = session;
         this.thread = threads.newThread(this::run);
         thread.start();
     }
 
-    /** Adds a notification if the receiver wants it. Thread-safe; never waits for the receiver. */
-    synchronized void add(Notification notification) {
-        if (!receiver.accepts(notification)) {
-            return;
-        }
-        pending++;
-        while (!queue.offer(notification)) {
-            if (queue.poll() != null) {
-                pending--;
-                lost("more than " + MAX_PENDING + " are pending");
-            }
+    String name() {
+        return receiver.name();
+    }
+
+    @Override
+    public boolean accepts(Event event) {
+        return selector.of(event).isPresent();
+    }
+
+    @Override
+    public synchronized void send(List<Event> events, Consumer<Optional<String>> then) {
+        if (queue.offer(new Batch(events, then))) {
+            pending++;
+        } else {
+            then.accept(Optional.of("more than " + MAX_PENDING + " notifications are pending"));
         }
     }
 
@@ -75,37 +89,55 @@ final class ReceiverQueue implements AutoCloseable {
         try {
             while (!closed) {
                 deliver(queue.take());
-                synchronized (this) {
-                    pending--;
-                    notifyAll();
-                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void deliver(Notification notification) throws InterruptedException {
-        long begin = System.nanoTime();
-        long wait = INITIAL_INTERVAL_MILLIS;
-        for (int tries = 1; !closed; tries++) {
-            long next = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait);
-            Optional<DeliveryError> error = send(notification, wait);
+    private void deliver(Batch batch) throws InterruptedException {
+        Optional<String> failure = Optional.of("the sending thread was ended");
+        try {
+            failure = deliver(batch.events()).map(error -> error.cause() + "; " + error.remedy());
+        } finally {
+            synchronized (this) {
+                pending--;
+                notifyAll();
+            }
+            batch.then().accept(failure);
+        }
+    }
+
+    private Optional<DeliveryError> deliver(List<Event> events) throws InterruptedException {
+        for (Event event : events) {
+            Optional<DeliveryError> error =
+                    deliver(content.apply(selector.of(event).orElseThrow(), event));
+            if (error.isPresent()) {
+                return error;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<DeliveryError> deliver(PDU notification) throws InterruptedException {
+        Optional<DeliveryError> error = Optional.empty();
+        for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+            long waitMillis = INITIAL_INTERVAL_MILLIS << (attempt - 1);
+            long nextNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+            error = sendOnce(notification, waitMillis);
             if (error.isEmpty()) {
                 delivered();
-                return;
+                break;
             }
-            if (tries == ATTEMPTS_BEFORE_WARNING) {
+            if (closed) {
+                break;
+            }
+            if (attempt == ATTEMPTS) {
                 failed(error.get());
             }
-            if (System.nanoTime() - begin > MAX_RETRY_NANOS) {
-                lost("it does not confirm " + notification.event().message());
-                return;
-            }
-            TimeUnit.NANOSECONDS.sleep(
-                    next - System.nanoTime()); // the rest of the interval, if the attempt failed early
-            wait = Math.min(2 * wait, MAX_INTERVAL_MILLIS);
+            TimeUnit.NANOSECONDS.sleep(nextNanos - System.nanoTime()); // if the attempt failed early
         }
+        return error;
     }
 
     private void delivered() {
@@ -132,9 +164,9 @@ final class ReceiverQueue implements AutoCloseable {
      *
      * @return why it failed; empty if a trap was sent, or an inform was confirmed
      */
-    private Optional<DeliveryError> send(Notification notification, long waitMillis) {
+    private Optional<DeliveryError> sendOnce(PDU notification, long waitMillis) {
         try {
-            PDU pdu = receiver.user().isPresent() ? (PDU) notification.pdu().clone() : plain(notification.pdu());
+            PDU pdu = receiver.user().isPresent() ? (PDU) notification.clone() : plain(notification);
             pdu.setType(receiver.inform() ? PDU.INFORM : PDU.TRAP);
             MessageOutcome answer = session.send(pdu, target(waitMillis));
             return answer.taken() ? Optional.empty() : Optional.of(DeliveryError.of(receiver, answer));
@@ -172,22 +204,11 @@ final class ReceiverQueue implements AutoCloseable {
         return target;
     }
 
-    private synchronized void lost(String why) {
-        lost++;
-        if (Long.bitCount(lost) == 1) { // the 1st, 2nd, 4th, 8th, …
-            LOG.warn(
-                    "snmp: receiver {} has missed {} notifications: {}; the missed events are in awaEventTable",
-                    receiver.name(),
-                    lost,
-                    why);
-        }
-    }
-
     private static OctetString octets(String text) {
         return new OctetString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Sends what is pending until this time, unless the receiver is known to fail. No other node would send it. */
+    /** Sends what is pending until this time, unless the receiver is known to fail. */
     synchronized void drain(long endNanos) {
         try {
             while (pending > 0 && !isFailureLogged && endNanos - System.nanoTime() > 0) {
@@ -195,9 +216,6 @@ final class ReceiverQueue implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-        if (pending > 0) {
-            LOG.warn("snmp: receiver {} misses {} notifications, because the agent stops", receiver.name(), pending);
         }
     }
 

@@ -1,0 +1,66 @@
+package io.arewealive.core.alerts;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
+import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Writes the records of alerts. Each write has a condition, and is derived again from the records, so its outcome may be unknown. Thread-safe. */
+final class AlertStore {
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** A refused write is repeated every second. */
+    private static final Duration REFUSAL_SHOWN = Duration.ofSeconds(10);
+
+    private final ControllerContext context;
+    private final Runnable onDone;
+    private final Set<String> writing = ConcurrentHashMap.newKeySet();
+    private volatile Optional<Refused> refused = Optional.empty();
+
+    private record Refused(String cause, long nanos) {}
+
+    /** @param onDone called on any thread after a write has succeeded */
+    AlertStore(ControllerContext context, Runnable onDone) {
+        this.context = context;
+        this.onDone = onDone;
+    }
+
+    /** Submits a change, unless it is empty or an earlier one for this key is pending. */
+    void write(String key, Change change) {
+        if (!change.writes().isEmpty() && writing.add(key)) {
+            context.store().submit(change.firstTransaction(), WRITE_TIMEOUT, outcome -> written(key, outcome));
+        }
+    }
+
+    private synchronized void written(String key, Outcome outcome) {
+        if (outcome instanceof Outcome.Refused full && full.reason() == Refusal.FULL) {
+            refused = Optional.of(new Refused(full.message(), context.nanos().getAsLong()));
+        }
+        writing.remove(key);
+        if (outcome.isDone()) {
+            onDone.run();
+        }
+    }
+
+    /** If a write has just succeeded, either this returns true, or {@code onDone} was called. */
+    synchronized boolean isWriting() {
+        return !writing.isEmpty();
+    }
+
+    Optional<Problem> problem() {
+        return refused.filter(last -> context.nanos().getAsLong() - last.nanos() < REFUSAL_SHOWN.toNanos())
+                .map(last -> new Problem(
+                        ProblemCode.ALERTS_NOT_RECORDED,
+                        Severity.WARNING,
+                        "alerts",
+                        "no alerts are raised except for the loss of the quorum, because " + last.cause(),
+                        "delete records that are not needed"));
+    }
+}

@@ -1,0 +1,79 @@
+package io.arewealive.core.alerts;
+
+import static io.arewealive.core.alerts.AlertRecords.EVENT_POSITIONS;
+import static io.arewealive.core.alerts.AlertRecords.NODES;
+import static io.arewealive.core.alerts.AlertRecords.POSITIONS;
+
+import io.arewealive.core.alerts.rules.AlertEvents;
+import io.arewealive.core.alerts.rules.AlertLog;
+import io.arewealive.core.alerts.rules.Announcements;
+import io.arewealive.core.alerts.rules.Changes;
+import io.arewealive.core.alerts.rules.Observation;
+import io.arewealive.core.alerts.rules.Position;
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordType;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.status.ClusterStatus;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What one node writes for all: the transitions of alerts with their events, and the deletion of records that are no longer needed. Not thread-safe. */
+final class AlertWrites {
+
+    /** Since when no node has had each receiver, by the key of its position. That survives a deployment that stops all instances first. */
+    private Map<String, Long> unusedSinceNanos = new HashMap<>();
+
+    Change next(RecordSnapshot records, ClusterStatus status, Announcements earlier, Changes due, Observation now) {
+        AlertLog log = AlertRecords.log(records);
+        Changes changes = earlier.withoutEarly(due, now).limitedTo(Command.MAX_EVENTS);
+        AlertLog changed = log.with(changes, now.time());
+        List<ClusterEventDraft> events = changed.after(log.last()).stream()
+                .map(each -> AlertEvents.of(each, earlier, status.jobs()))
+                .toList();
+        // Delivered alerts are deleted with the next transitions, which saves a write.
+        AlertLog next = changed.pruned(changes.isEmpty() ? 0 : delivered(records), now.time());
+        List<KvWrite> writes = new ArrayList<>(next.equals(log) ? List.of() : AlertRecords.writes(records, log, next));
+        deleteUnusedPositions(records, status, now.nanos(), writes);
+        Set<String> nodes =
+                status.nodes().stream().map(node -> node.id().toString()).collect(Collectors.toSet());
+        records.all(NODES).forEach((id, stored) -> {
+            if (!nodes.contains(id)) {
+                writes.add(NODES.deleteAt(stored.revision(), id));
+            }
+        });
+        return new Change(writes, events);
+    }
+
+    private static long delivered(RecordSnapshot records) {
+        return records.all(POSITIONS).values().stream()
+                .mapToLong(stored -> stored.record().map(Position::number).orElse(0L))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private void deleteUnusedPositions(RecordSnapshot records, ClusterStatus status, long nanos, List<KvWrite> writes) {
+        Set<String> used = status.nodes().stream()
+                .flatMap(node -> AlertRecords.ofNode(records, node.id()).receivers().stream())
+                .collect(Collectors.toSet());
+        Map<String, Long> next = new HashMap<>();
+        for (RecordType<Position> type : List.of(POSITIONS, EVENT_POSITIONS)) {
+            records.all(type).forEach((name, stored) -> {
+                if (!used.contains(name)) {
+                    long sinceNanos = unusedSinceNanos.getOrDefault(type.key(name), nanos);
+                    next.put(type.key(name), sinceNanos);
+                    if (nanos - sinceNanos > AlertLog.BACKLOG.toNanos()) {
+                        writes.add(type.deleteAt(stored.revision(), name));
+                    }
+                }
+            });
+        }
+        unusedSinceNanos = next;
+    }
+}

@@ -1,0 +1,70 @@
+package io.arewealive.core.alerts.receivers;
+
+import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.rules.Alert;
+import io.arewealive.core.alerts.rules.AlertEvents;
+import io.arewealive.core.alerts.rules.EventBacklog;
+import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.event.Event;
+import io.arewealive.spi.EventReceiver;
+import io.arewealive.status.Severity;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A receiver of a management interface. It gets everything as events, also the direct alerts. */
+public final class ExtensionReceiver implements Receiver {
+    private final String name;
+    private final EventReceiver receiver;
+    private final Instant since;
+
+    /** @param since if the cluster does not know the receiver yet, it gets no earlier events */
+    public ExtensionReceiver(String name, EventReceiver receiver, Instant since) {
+        this.name = name;
+        this.receiver = receiver;
+        this.since = since;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public Severity minimum() {
+        return Severity.WARNING;
+    }
+
+    @Override
+    public Optional<EventBacklog.Filter> events() {
+        return Optional.of(new EventBacklog.Filter(receiver::accepts, since));
+    }
+
+    @Override
+    public void send(Notice notice, Consumer<Result> then) {
+        List<Event> events = notice instanceof Notice.Events batch
+                ? batch.events()
+                : alerts(notice)
+                        .map(AlertEvents::unnumbered)
+                        .filter(receiver::accepts)
+                        .toList();
+        if (events.isEmpty()) {
+            then.accept(new Result(true, Optional.empty()));
+            return;
+        }
+        try {
+            receiver.send(events, failure -> then.accept(new Result(failure.isEmpty(), failure)));
+        } catch (RuntimeException e) {
+            then.accept(new Result(false, Optional.of(e.toString())));
+        }
+    }
+
+    private static Stream<Alert> alerts(Notice notice) {
+        return notice instanceof Notice.Summary summary
+                ? Stream.concat(summary.transitions().stream(), summary.open().stream())
+                        .distinct()
+                : Stream.of(((Notice.Transition) notice).alert());
+    }
+}

@@ -1,0 +1,142 @@
+package io.arewealive.core.alerts.rules;
+
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventStream;
+import io.arewealive.event.EventType;
+import io.arewealive.failover.JobState;
+import io.arewealive.failover.JobStatus;
+import io.arewealive.internal.AlertDetails;
+import io.arewealive.internal.SubjectKind;
+import io.arewealive.show.Words;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The event of each transition. Alerts have no type of event of their own: a node of an earlier version could not read the log any longer, and
+ * a deployment could not be rolled back after an alert.
+ */
+public final class AlertEvents {
+    private static final String JOB = "job";
+
+    private AlertEvents() {}
+
+    /**
+     * Returns the cluster event for the latest transition of an alert.
+     *
+     * @param jobs the present states of the jobs
+     */
+    public static ClusterEventDraft of(Alert alert, Announcements earlier, List<JobStatus> jobs) {
+        Optional<String> announcedBy = earlier.of(alert);
+        Problem problem = alert.report().problem();
+        return SubjectKind.JOB
+                .nameIn(problem.subject())
+                .filter(any -> Topic.of(problem) == Topic.JOB && announcedBy.isEmpty())
+                .map(job -> alert.isOpen() ? jobFailed(alert, job) : jobRecovered(alert, job, jobs))
+                .orElseGet(() -> general(alert, announcedBy));
+    }
+
+    private static ClusterEventDraft jobFailed(Alert alert, String job) {
+        Problem problem = alert.report().problem();
+        JobState state = switch (problem.code()) {
+            case JOB_LOST -> JobState.LOST;
+            case JOB_OVERDUE -> JobState.OVERDUE;
+            case JOB_HANGING -> JobState.HANGING;
+            case JOB_UNREGISTERED -> JobState.UNREGISTERED;
+            default -> JobState.FAILED;
+        };
+        return new ClusterEventDraft(
+                EventType.DEGRADED,
+                problem.severity(),
+                problem.subject(),
+                "job " + job + ": " + problem.message(),
+                details(alert, Optional.empty())
+                        .with(Map.of(JOB, job, "state", Words.of(state), "problem", problem.message())));
+    }
+
+    private static ClusterEventDraft jobRecovered(Alert alert, String job, List<JobStatus> jobs) {
+        String state = Words.of(jobs.stream()
+                .filter(each -> each.name().equals(job))
+                .map(JobStatus::state)
+                .findFirst()
+                .orElse(JobState.UNREGISTERED));
+        return new ClusterEventDraft(
+                EventType.DEGRADED,
+                Severity.INFO,
+                alert.report().problem().subject(),
+                "job " + job + " no longer has a problem, and is " + state,
+                details(alert, Optional.empty()).with(Map.of(JOB, job, "state", state, "over", "true")));
+    }
+
+    private static ClusterEventDraft general(Alert alert, Optional<String> announcedBy) {
+        Report report = alert.report();
+        Problem problem = report.problem();
+        String subject = report.node().orElse(problem.subject());
+        String where = problem.subject() + (subject.equals(problem.subject()) ? "" : " on " + subject);
+        return new ClusterEventDraft(
+                EventType.DEGRADED,
+                alert.isOpen() && announcedBy.isEmpty() ? problem.severity() : Severity.INFO,
+                subject,
+                where + ": "
+                        + alert.end()
+                                .map(end -> "the alert " + problem.code().word() + " is "
+                                        + end.reason().text())
+                                .orElse(report.plainMessage()),
+                details(alert, announcedBy)
+                        .with(alert.isOpen() ? Map.of("problem", report.plainMessage()) : Map.of("over", "true")));
+    }
+
+    private static AlertDetails details(Alert alert, Optional<String> announcedBy) {
+        Problem problem = alert.report().problem();
+        return new AlertDetails(
+                alert.id(),
+                problem.code().word(),
+                problem.severity(),
+                problem.subject(),
+                problem.remedy(),
+                alert.end().map(end -> Words.of(end.reason())),
+                announcedBy);
+    }
+
+    /** Returns whether an event is the general one of a transition. */
+    static boolean isGeneral(Event event) {
+        return AlertDetails.of(event).isPresent() && !event.details().containsKey(JOB);
+    }
+
+    /** Returns an event without a number for an alert that is in no cluster event: a direct one, or one that is sent again. */
+    public static Event unnumbered(Alert alert) {
+        ClusterEventDraft draft = general(alert, Optional.empty());
+        boolean isQuorum = alert.report().problem().code() == ProblemCode.NO_QUORUM;
+        return new Event(
+                EventStream.LOCAL,
+                0,
+                alert.end().map(Alert.End::time).orElse(alert.report().since()),
+                isQuorum ? EventType.QUORUM : draft.type(),
+                draft.severity(),
+                draft.subject(),
+                draft.message(),
+                draft.details());
+    }
+
+    /** Returns what a receiver needs that may have missed transitions. */
+    static List<Event> afterGap(List<Alert> open, Instant now) {
+        List<Event> events = new ArrayList<>();
+        events.add(new Event(
+                EventStream.LOCAL,
+                0,
+                now,
+                EventType.RESYNC,
+                Severity.INFO,
+                "alerts",
+                "notifications may be missing; " + open.size() + " alerts are open, and are sent again",
+                Map.of()));
+        open.forEach(each -> events.add(unnumbered(each)));
+        return events;
+    }
+}

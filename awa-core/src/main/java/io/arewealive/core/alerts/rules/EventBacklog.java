@@ -1,0 +1,100 @@
+package io.arewealive.core.alerts.rules;
+
+import io.arewealive.event.Event;
+import io.arewealive.internal.AlertDetails;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The cluster events that one receiver accepts, in batches. After a gap it also gets the open alerts.
+ *
+ * @param events the latest cluster events, without gaps
+ * @param isLeaderEarlier whether the Raft leader runs a version that sends all events itself, except for the general ones of alerts
+ */
+public record EventBacklog(List<Event> events, long epoch, AlertLog log, Filter filter, boolean isLeaderEarlier)
+        implements Backlog {
+    private static final int MAX_BATCH = 64;
+
+    /** A position is stored after so many events that the receiver has not asked for, before it would look like a gap. */
+    private static final int MAX_SKIPPED = 1_024;
+
+    /**
+     * The events that a receiver asks for.
+     *
+     * @param since a new receiver gets no earlier ones
+     */
+    public record Filter(Predicate<Event> accepts, Instant since) {}
+
+    @Override
+    public Position end() {
+        return new Position(
+                epoch, events.isEmpty() ? 0 : events.get(events.size() - 1).number());
+    }
+
+    @Override
+    public Position initial() {
+        return events.stream()
+                .filter(event -> !event.time().isBefore(filter.since()))
+                .findFirst()
+                .map(first -> new Position(epoch, first.number() - 1))
+                .orElse(end());
+    }
+
+    @Override
+    public boolean isPending(Position from) {
+        List<Event> later = after(from);
+        return !continues(from) || later.size() > MAX_SKIPPED || later.stream().anyMatch(filter.accepts());
+    }
+
+    @Override
+    public Optional<Delivery.Step> next(Position from, long allowance, Instant waitsSince, Instant now) {
+        List<Event> due = withoutSuperseded(
+                after(from).stream()
+                        .filter(filter.accepts())
+                        .filter(event -> !isLeaderEarlier || AlertEvents.isGeneral(event))
+                        .toList(),
+                now);
+        Position next = end();
+        if (!continues(from)) {
+            AlertEvents.afterGap(log.open(), now).stream()
+                    .filter(filter.accepts())
+                    .forEach(due::add);
+        } else if (due.size() > MAX_BATCH) {
+            due = due.subList(0, MAX_BATCH);
+            next = new Position(epoch, due.get(MAX_BATCH - 1).number());
+        }
+        return due.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Delivery.Step(new Notice.Events(List.copyOf(due)), next));
+    }
+
+    private boolean continues(Position from) {
+        return from.epoch() == epoch && from.number() >= end().number() - events.size();
+    }
+
+    private List<Event> after(Position from) {
+        long count = Math.min(events.size(), Math.max(0, end().number() - from.number()));
+        return events.subList(events.size() - (int) count, events.size());
+    }
+
+    /** Of the events that are older than the backlog, only the last word on each thing matters. */
+    private static List<Event> withoutSuperseded(List<Event> due, Instant now) {
+        Map<List<Object>, Long> latest = new HashMap<>();
+        due.forEach(event -> latest.put(topic(event), event.number()));
+        List<Event> kept = new ArrayList<>(due);
+        kept.removeIf(event -> event.time().isBefore(now.minus(AlertLog.BACKLOG))
+                && latest.getOrDefault(topic(event), 0L) != event.number());
+        return kept;
+    }
+
+    private static List<Object> topic(Event event) {
+        return AlertDetails.of(event)
+                .map(alert -> List.<Object>of(alert.id()))
+                .orElseGet(() -> List.of(event.type(), event.subject()));
+    }
+}

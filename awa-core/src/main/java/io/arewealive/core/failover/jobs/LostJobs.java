@@ -1,0 +1,40 @@
+package io.arewealive.core.failover.jobs;
+
+import io.arewealive.core.consensus.state.Turnover;
+import io.arewealive.core.failover.jobs.rules.StoredJob;
+import io.arewealive.event.Event;
+import io.arewealive.node.NodeId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Tells a job that was removed from one whose last instance was lost, by the events of the node table. Thread-safe. */
+public final class LostJobs {
+    private final Supplier<List<Event>> events;
+    private final Map<NodeId, Turnover> departures = new HashMap<>();
+    private Optional<Event> evaluated = Optional.empty();
+
+    /** @param events returns the latest cluster events */
+    public LostJobs(Supplier<List<Event>> events) {
+        this.events = events;
+    }
+
+    /** Returns the name of the instance that had this job last, if it has ended without leaving. */
+    synchronized Optional<String> lostWith(StoredJob job) {
+        List<Event> all = events.get();
+        if (!all.isEmpty() && !evaluated.equals(Optional.of(all.get(all.size() - 1)))) {
+            evaluated = Optional.of(all.get(all.size() - 1));
+            departures.clear();
+            all.forEach(event -> Turnover.of(event).ifPresent(each -> departures.put(each.node(), each)));
+        }
+        return job.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(departures.get(node)))
+                .max(Comparator.comparing(Turnover::time).thenComparing(Turnover::event))
+                .filter(last -> last.kind() == Turnover.Kind.LOST)
+                .map(Turnover::name);
+    }
+}
