@@ -106,8 +106,8 @@ run_scenario() {
   show before
   checks_before=$(count_host_checks)
   kill -9 "$(cat "$work/db-3.pid")"
-  await servicestatus awa-awa 2
   await hoststatus db-3 1
+  await servicestatus awa-awa '0 AWA OK - awa: 2 of 3' # the host is the only alarm
   await hoststatus awa-awa '0 AWA OK - awa: 2 of 3'
   show 'during, after kill -9 of db-3'
   await_host_checks $((checks_before + 1)) # after awa.notify.hold

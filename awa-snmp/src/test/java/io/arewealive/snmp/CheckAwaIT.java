@@ -333,6 +333,28 @@ class CheckAwaIT {
     }
 
     @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "NODE_SUSPECT | INFO     | web-3  | --except-offline web-1,web-2              | 0",
+                "NODE_SUSPECT | INFO     | web-3  | --except-offline web-2 --nodes-only       | 0",
+                "NODE_SUSPECT | INFO     | web-3  | --except-offline web-2 -c offline=1       | 2",
+                "NODE_SUSPECT | INFO     | web-3  | --except-offline web-22,web               | 2",
+                "NODE_OFFLINE | CRITICAL | web-4  | --except-offline web-2                    | 2",
+                "NODE_LEFT    | WARNING  | web-1  | --except-offline web-1,web-2              | 1",
+                "JOB_FAILED   | WARNING  | report | --except-offline web-2                    | 1",
+                "NO_QUORUM    | CRITICAL | web-2  | --except-offline web-2                    | 2"
+            })
+    void leavesOnlyTheLossOfListedNodesToTheirHostChecks(
+            ProblemCode code, Severity severity, String subject, String options, int exitCode) throws Exception {
+        awa.report(problem(ProblemCode.NODE_OFFLINE, Severity.CRITICAL, "web-2"), problem(code, severity, subject));
+
+        Tool check = check("127.0.0.1:" + port, options);
+
+        assertEquals(exitCode, check.exitCode(), check.out());
+    }
+
+    @ParameterizedTest
     @CsvSource({"RUNNING, WARNING, 1", "RETRYING, WARNING, 1", "RETRYING, INFO, 0"})
     void failedJobStaysAWarningWhileItIsTriedAgain(JobState state, Severity severity, int exitCode) throws Exception {
         awa.set(

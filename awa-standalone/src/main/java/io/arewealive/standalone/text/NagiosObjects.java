@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Creates objects for Nagios and Icinga 2: a host for each permanent node, which is up while the cluster reports it as online, and a host for the
- * cluster, with a service for its health.
+ * cluster, with a service for all other problems.
  *
  * @param cluster the name of the cluster
  * @param nodes the nodes that get a host
@@ -127,7 +128,8 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
                 "    use                 generic-service",
                 "    host_name           " + clusterHost(),
                 "    service_description AWA",
-                "    check_command       " + command() + "!" + hosts,
+                "    check_command       " + command() + "!" + hosts
+                        + (nodes.isEmpty() ? "" : "!--except-offline " + names()),
                 "    check_interval      1",
                 "    retry_interval      1",
                 "    max_check_attempts  2",
@@ -146,6 +148,7 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
                 "    \"--cluster\" = \"" + cluster + "\"",
                 "    \"-H\" = \"$awa_hosts$\"",
                 "    \"--node\" = \"$awa_node$\"",
+                "    \"--except-offline\" = \"$awa_except_offline$\"",
                 "    \"--quorum\" = \"$awa_quorum$\"",
                 "    \"-w\" = \"$awa_warning$\"",
                 "    \"-c\" = \"$awa_critical$\"",
@@ -179,11 +182,16 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
                 "object Service \"awa\" {",
                 "  host_name = \"" + clusterHost() + "\"",
                 "  check_command = \"" + command() + "\"",
-                "  vars.awa_hosts = \"" + hosts + "\"",
-                "  check_interval = 1m",
-                "  retry_interval = 30s",
-                "}"));
+                "  vars.awa_hosts = \"" + hosts + "\""));
+        if (!nodes.isEmpty()) {
+            lines.add("  vars.awa_except_offline = \"" + names() + "\"");
+        }
+        lines.addAll(List.of("  check_interval = 1m", "  retry_interval = 30s", "}"));
         return lines;
+    }
+
+    private String names() {
+        return nodes.stream().map(NodeStatus::name).collect(Collectors.joining(","));
     }
 
     /** Returns the name of the check command. It is different for each cluster, since a monitoring system may monitor several. */

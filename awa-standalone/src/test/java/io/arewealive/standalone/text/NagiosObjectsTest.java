@@ -67,7 +67,7 @@ class NagiosObjectsTest {
                     use                 generic-service
                     host_name           awa-orders
                     service_description AWA
-                    check_command       awa-orders!db-1:1161,db-2:1161
+                    check_command       awa-orders!db-1:1161,db-2:1161!--except-offline db-1
                     check_interval      1
                     retry_interval      1
                     max_check_attempts  2
@@ -85,6 +85,7 @@ class NagiosObjectsTest {
                     "--cluster" = "orders"
                     "-H" = "$awa_hosts$"
                     "--node" = "$awa_node$"
+                    "--except-offline" = "$awa_except_offline$"
                     "--quorum" = "$awa_quorum$"
                     "-w" = "$awa_warning$"
                     "-c" = "$awa_critical$"
@@ -116,6 +117,7 @@ class NagiosObjectsTest {
                   host_name = "awa-orders"
                   check_command = "awa-orders"
                   vars.awa_hosts = "db-1:1161,db-2:1161"
+                  vars.awa_except_offline = "db-1"
                   check_interval = 1m
                   retry_interval = 30s
                 }""", String.join("\n", ONE.icinga()));
@@ -219,6 +221,7 @@ class NagiosObjectsTest {
         var objects = NagiosObjects.of(cluster(List.of(instance)), List.of("shop.test"));
 
         assertFalse((objects.nagios() + " " + objects.icinga()).contains("shop-7f9c"));
+        assertTrue(objects.nagios().contains("    check_command       awa-orders!shop.test"));
     }
 
     /** Returns the hosts that are queried for nodes that are online (+), suspect (~), offline (-), left (.) or unknown (?). */
