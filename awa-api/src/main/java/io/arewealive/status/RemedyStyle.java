@@ -3,6 +3,8 @@ package io.arewealive.status;
 /**
  * How a node names operations in the remedies of its problems and in its error messages. The launcher and the Spring Boot starter choose the
  * style; other applications get {@link #JAVA_CALLS}, unless they pass another one to {@link io.arewealive.AwaBuilder#resource}.
+ *
+ * <p>Administrators read problems, so these name no methods in any style, but commands, settings, and the paths of the Actuator endpoint.
  */
 public enum RemedyStyle {
     /** As commands and options of the launcher. */

@@ -38,16 +38,25 @@ public final class SharedTexts {
 
     private SharedTexts() {}
 
-    /** Returns the text with its remedy in another style. */
+    /** Returns the text with its remedy in another style, for the caller of a method. */
     public static String in(RemedyStyle style, String text) {
-        if (style == RemedyStyle.COMMANDS || !(text.contains("awa ") || text.contains("--"))) {
+        return in(Wording.of(style), text);
+    }
+
+    /** Returns the text with its remedy in another style, for the status and for events. */
+    public static String forAdministrator(RemedyStyle style, String text) {
+        return in(new Wording(style, true), text);
+    }
+
+    private static String in(Wording wording, String text) {
+        if (wording.style() == RemedyStyle.COMMANDS || !(text.contains("awa ") || text.contains("--"))) {
             return text;
         }
         for (Rule rule : RULES) {
             Matcher found = rule.words().matcher(text);
             if (found.find()) {
                 return text.substring(0, found.start())
-                        + rule.remedy().apply(found).in(style)
+                        + wording.name(rule.remedy().apply(found))
                         + text.substring(found.end());
             }
         }

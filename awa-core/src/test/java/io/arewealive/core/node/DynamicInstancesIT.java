@@ -224,7 +224,7 @@ class DynamicInstancesIT {
         String refusal = awa.nodes().delete(NodeId.random(), false).message();
 
         assertTrue(refusal.contains("nodes().list()"), refusal);
-        awaiting().until(() -> awa.status().problems().toString().contains("nodes().delete(…)"));
+        awaiting().until(() -> awa.status().problems().toString().contains("awa node delete"));
     }
 
     @Test

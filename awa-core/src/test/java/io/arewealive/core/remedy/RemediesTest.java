@@ -70,6 +70,30 @@ class RemediesTest {
     }
 
     @Test
+    void administratorsAreToldNoMethods() throws ReflectiveOperationException {
+        for (Class<?> catalogue : List.of(Remedies.class, StartRemedies.class)) {
+            for (Remedy remedy : all(catalogue)) {
+                for (RemedyStyle style : RemedyStyle.values()) {
+                    String text = new Wording(style, true).name(remedy);
+                    assertFalse(CALL.matcher(text).find(), text);
+                }
+            }
+        }
+    }
+
+    @Test
+    void springNamesItsEndpointFirstForBothReaders() {
+        Remedy remedy = Remedies.runJob("a");
+
+        assertEquals(
+                "POST /actuator/awa/jobs/a/run or awa schedule run a",
+                new Wording(RemedyStyle.SPRING_PROPERTIES, true).name(remedy));
+        assertEquals(
+                "POST /actuator/awa/jobs/a/run or jobs().runNow(\"a\")",
+                Wording.of(RemedyStyle.SPRING_PROPERTIES).name(remedy));
+    }
+
+    @Test
     void marksWritesWhileThereIsNoQuorum() {
         var wording = new Wording(RemedyStyle.COMMANDS, false);
 

@@ -188,7 +188,7 @@ public final class StatusAssembler {
 
     /** Returns the wording for problems that stay as they are while the quorum comes and goes. */
     public Wording wording() {
-        return Wording.of(style);
+        return new Wording(style, true);
     }
 
     private Wording wording(ClusterStatus status) {

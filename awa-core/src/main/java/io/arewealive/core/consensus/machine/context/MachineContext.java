@@ -212,7 +212,7 @@ public final class MachineContext {
 
     /** Records why the cluster does not admit this node. The node may ask again. */
     public void refused(String text) {
-        String why = SharedTexts.in(setup.remedyStyle(), text);
+        String why = SharedTexts.forAdministrator(setup.remedyStyle(), text);
         if (!member.refusal().equals(Optional.of(why))) {
             member.refused(why);
             localEvents.add(

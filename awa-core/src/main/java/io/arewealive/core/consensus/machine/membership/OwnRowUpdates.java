@@ -86,7 +86,7 @@ public final class OwnRowUpdates {
         Optional<String> before = refusal;
         refusal = applied.outcome()
                 .filter(Outcome.Refused.class::isInstance)
-                .map(outcome -> SharedTexts.in(context.setup().remedyStyle(), outcome.message()));
+                .map(outcome -> SharedTexts.forAdministrator(context.setup().remedyStyle(), outcome.message()));
         refusal.filter(message -> !refusal.equals(before))
                 .ifPresent(message -> context.emit(new Effect.LogLine(
                         Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));

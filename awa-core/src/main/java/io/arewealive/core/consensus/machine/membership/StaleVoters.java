@@ -224,7 +224,7 @@ public final class StaleVoters implements MachinePart {
                         EventType.DEGRADED,
                         Severity.CRITICAL,
                         name,
-                        SharedTexts.in(context.setup().remedyStyle(), message),
+                        SharedTexts.forAdministrator(context.setup().remedyStyle(), message),
                         Map.of("problem", reason));
         context.emit(new Effect.Send(
                 from, new Message.JoinReply(context.state().clusterId(), Message.JoinResult.OLD, message)));
