@@ -35,6 +35,9 @@ class HealthBeanTest {
             assertEquals(
                     "job-failed\twarning\tschedule report\tno rows found\tsee the log",
                     read("Report").toString().lines().findFirst().orElseThrow());
+            assertEquals(
+                    List.of("warning  schedule report: no rows found [job-failed]; see the log"),
+                    List.of((String[]) read("ProblemLines")));
             for (var attribute : server.getMBeanInfo(name()).getAttributes()) {
                 assertEquals("java.lang", read(attribute.getName()).getClass().getPackageName(), attribute.getName());
             }

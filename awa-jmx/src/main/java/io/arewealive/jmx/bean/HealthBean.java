@@ -54,6 +54,10 @@ final class HealthBean {
                         "The code of the most severe problem, such as no-quorum.",
                         each -> each.code().word()))
                 .attribute(worst("remedy", "What to do about the most severe problem.", Problem::remedy))
+                .attribute(Field.texts(
+                        "problemLines",
+                        "For people: all warnings and critical problems with their remedies, the most severe first.",
+                        status -> alarms(status).map(HealthBean::sentence).toList()))
                 .attribute(Field.text(
                         "report",
                         "For collectors: a line for each problem, with code, severity, subject, message and remedy, separated by tabs."
@@ -83,6 +87,14 @@ final class HealthBean {
 
     private static Stream<Problem> alarms(ClusterStatus status) {
         return status.problems().stream().filter(problem -> problem.severity() != Severity.INFO);
+    }
+
+    /** JConsole shows no tabs, so this has other separators than the report. */
+    private static String sentence(Problem problem) {
+        return SEPARATORS
+                .matcher(problem.severity().word() + "  " + problem.subject() + ": " + problem.message() + " ["
+                        + problem.code().word() + "]" + (problem.remedy().isEmpty() ? "" : "; " + problem.remedy()))
+                .replaceAll(" ");
     }
 
     private static String report(ClusterStatus status) {
