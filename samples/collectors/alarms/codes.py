@@ -88,6 +88,20 @@ for kind in TEMPLATES:
 print("one alarm for a lost quorum and its cause")
 
 show("empty")
+macros = [zabbix.call("usermacro.create", {"hostid": zabbix.hosts["demo", kind], "macro": "{$AWA.CLUSTER}", "value": "shop"})["hostmacroids"][0]
+          for kind in TEMPLATES]
+wait("an alarm for another cluster", lambda: all(open_problems(kind) for kind in TEMPLATES), 60)
+show("warning")
+for kind in TEMPLATES:
+    assert open_problems(kind) == ["AWA: the cluster demo answers, not shop"], (kind, open_problems(kind))
+print("one alarm for another cluster, and none for its problems")
+for macro in macros:
+    zabbix.call("usermacro.update", {"hostmacroid": macro, "value": "demo"})
+show("warning")
+check_all("warning")
+show("empty")
+check_silent("for the expected cluster")
+
 show("undeployed")
 wait("an alarm for a JVM without AWA", lambda: open_problems("JMX") == ["AWA: the JVM answers, but AWA does not run in it"], 60)
 print("one alarm for a JVM without AWA")

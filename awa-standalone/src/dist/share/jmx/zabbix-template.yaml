@@ -45,12 +45,13 @@ zabbix_export:
                     return ['code ' + (code === 'node-offline' ? 'instance-lost' : code)]; // its code a few seconds later
                   }
 
-                  var beans = {}, lines = [], codes = [], count = 0;
+                  var beans = {}, lines = [], codes = [], count = 0, expected = '{$AWA.CLUSTER}', others = [];
                   JSON.parse(value).forEach(function (attribute) {
                     (beans[attribute.object] = beans[attribute.object] || {})[attribute.name] = attribute.value;
                   });
                   Object.keys(beans).forEach(function (name) {
                     var bean = beans[name], hasQuorum = bean.Quorum === 'true', alarms = {}, causes = [], inMaintenance = false;
+                    if (expected && bean.Name !== expected) return others.push(bean.Name); // it neither raises nor ends alarms
                     bean.Report.split('\n').forEach(function (line) {
                       var fields = line.split('\t'), code = fields[0], severity = fields[1], subject = fields[2];
                       if (!severity) codes.push({'{#CLUSTER}': bean.Name, '{#CODE}': code});
@@ -66,8 +67,35 @@ zabbix_export:
                     if (hasQuorum && bean.Synced === 'true') alarms['*'] = 'ok';
                     Object.keys(alarms).forEach(function (key) { lines.push(bean.Name + ' ' + key + '=' + alarms[key]); });
                   });
+                  if (lines.length) lines.push('expected=ok');
+                  else if (others.length) lines.push('expected=the cluster ' + others.join(', ') + ' answers, not ' + expected);
                   // An earlier version has no such bean. Its triggers then follow the states alone.
                   return lines.length ? lines.concat('count=' + count, 'codes=' + JSON.stringify(codes)).join('\n') : 'no bean=unknown\ncount=0\ncodes=[]';
+        - uuid: 5b349e63069540a38d98d6394c954cac
+          name: 'AWA: alarm of another cluster'
+          type: DEPENDENT
+          key: awa.expected.alarm
+          delay: '0'
+          history: 7d
+          trends: '0'
+          value_type: TEXT
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^expected=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+          triggers:
+            - uuid: 9d49c90c93ba43af89933c8dd1665c3b
+              expression: 'count(/AWA by JMX/awa.expected.alarm,#2,"ne","ok")=2'
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'count(/AWA by JMX/awa.expected.alarm,#2,"ne","ok")=0'
+              name: 'AWA: another cluster answers'
+              event_name: 'AWA: {ITEM.VALUE}'
+              priority: HIGH
+              description: 'The cluster of the macro AWA.CLUSTER is not monitored. Check the address and the port of this host.'
         - uuid: 30d06434899b41059170c8f67a9b36b2
           name: 'AWA: warnings and critical problems'
           type: DEPENDENT
@@ -534,6 +562,8 @@ zabbix_export:
               opdata: '{ITEM.LASTVALUE2}'
               manual_close: 'YES'
       macros:
+        - macro: '{$AWA.CLUSTER}'
+          description: 'The name of the cluster that is expected at this host. If it is empty, any cluster counts.'
         - macro: '{$AWA.PROBLEMS}'
           value: all
           description: 'all, or own for only the problems that name this node or that others may not know. Keep all on one host of each cluster.'

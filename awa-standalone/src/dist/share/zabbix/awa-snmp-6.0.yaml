@@ -155,7 +155,7 @@ zabbix_export:
         - uuid: 37fb4025508d4338904a79a693e36890
           name: 'AWA: alarms'
           type: SNMP_AGENT
-          snmp_oid: 'discovery[{#CODE},{$AWA.ROOT}.1.12.1.2,{#SEVERITY},{$AWA.ROOT}.1.12.1.3,{#SUBJECT},{$AWA.ROOT}.1.12.1.4,{#MESSAGE},{$AWA.ROOT}.1.12.1.5,{#REMEDY},{$AWA.ROOT}.1.12.1.6,{#KNOWN},{$AWA.ROOT}.1.13.1.2,{#QUORUM},{$AWA.ROOT}.1.1.3,{#SYNCED},{$AWA.ROOT}.1.1.12]'
+          snmp_oid: 'discovery[{#CODE},{$AWA.ROOT}.1.12.1.2,{#SEVERITY},{$AWA.ROOT}.1.12.1.3,{#SUBJECT},{$AWA.ROOT}.1.12.1.4,{#MESSAGE},{$AWA.ROOT}.1.12.1.5,{#REMEDY},{$AWA.ROOT}.1.12.1.6,{#KNOWN},{$AWA.ROOT}.1.13.1.2,{#QUORUM},{$AWA.ROOT}.1.1.3,{#SYNCED},{$AWA.ROOT}.1.1.12,{#CLUSTER},{$AWA.ROOT}.1.1.1]'
           key: awa.alarms
           delay: 30s
           history: '0'
@@ -206,9 +206,38 @@ zabbix_export:
                     if (!alarms['code more-problems']) alarms['service *'] = 'ok';
                     alarms['*'] = 'ok';
                   }
+                  // Another cluster neither raises nor ends alarms.
+                  var expected = '{$AWA.CLUSTER}', found = cluster['{#CLUSTER}'];
+                  if (expected && found !== expected) alarms = {expected: 'the cluster ' + found + ' answers, not ' + expected};
+                  else alarms.expected = 'ok';
                   alarms.count = String(count);
                   alarms.codes = JSON.stringify(Object.keys(codes).sort().map(function (code) { return {'{#CODE}': code}; }));
                   return Object.keys(alarms).map(function (key) { return (key + '=' + alarms[key]).replace(/\s+/g, ' '); }).join('\n');
+        - uuid: 6c11a72f652640c6b1f8ea2544f95bdf
+          name: 'AWA: alarm of another cluster'
+          type: DEPENDENT
+          key: awa.expected.alarm
+          delay: '0'
+          history: 7d
+          trends: '0'
+          value_type: TEXT
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^expected=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'awa.alarms'
+          triggers:
+            - uuid: 6b9ea955638a488786ef277d4bd503a9
+              expression: 'count(/AWA by SNMP/awa.expected.alarm,#2,"ne","ok")=2'
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'count(/AWA by SNMP/awa.expected.alarm,#2,"ne","ok")=0'
+              name: 'AWA: another cluster answers'
+              event_name: 'AWA: {ITEM.VALUE}'
+              priority: HIGH
+              description: 'The cluster of the macro AWA.CLUSTER is not monitored. Check the address and the port of this host.'
         - uuid: 2a675cd70e154fa282e9fe2e3dd7ea28
           name: 'AWA: warnings and critical problems'
           type: DEPENDENT
@@ -678,6 +707,8 @@ zabbix_export:
               delay: 1m
               units: s
       macros:
+        - macro: '{$AWA.CLUSTER}'
+          description: 'The name of the cluster that is expected at this host. If it is empty, any cluster counts.'
         - macro: '{$AWA.ROOT}'
           value: 1.3.6.1.4.1.8072.9999.9999.29537
           description: 'awa.snmp.root-oid of the servers'
