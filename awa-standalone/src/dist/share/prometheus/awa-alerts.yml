@@ -1,5 +1,6 @@
 # Alerts for the metrics at /metrics, and for those of the Spring Boot starter (docs/monitoring.md). An alert about the cluster fires once,
 # however many nodes report it, and is based on the nodes that have a quorum: an isolated node sees all others as offline.
+# Clusters are identified by the labels namespace and cluster; the first may be missing.
 # The order matters: each rule uses the results of those above it.
 groups:
   - name: awa
@@ -14,29 +15,40 @@ groups:
           or label_replace(awa_problem_severity == 3, "severity", "critical", "", "")
       # The codes that are only information, as during maintenance.
       - record: awa:problem:muted
-        expr: count by (cluster, code) (awa:problem) unless on (cluster, code) awa:problem{severity!="info"}
+        expr: count by (namespace, cluster, code) (awa:problem) unless on (namespace, cluster, code) awa:problem{severity!="info"}
       # If all nodes that are online can be scraped, the cluster knows whether this one is missed.
       - alert: AwaTargetDown
         expr: >-
           up{job="awa"} == 0
-          unless on (job, instance) (max_over_time(awa_quorum[1d]) and on (cluster)
-          count by (cluster) (count by (cluster, instance) (awa_quorum == 1 or awa_quorum and on (cluster) awa:problem:muted{code="no-quorum"}))
-          >= max by (cluster) (awa_nodes{state="online"}))
+          unless on (job, instance) (max_over_time(awa_quorum[1d]) and on (namespace, cluster)
+          count by (namespace, cluster) (count by (namespace, cluster, instance) (awa_quorum == 1 or awa_quorum and on (namespace, cluster) awa:problem:muted{code="no-quorum"}))
+          >= max by (namespace, cluster) (awa_nodes{state="online"}))
         for: 2m
         labels:
           severity: warning
         annotations:
           summary: 'Prometheus cannot scrape {{ $labels.instance }}.'
+      # The label expected_cluster comes from the scrape configuration.
+      - alert: AwaWrongCluster
+        expr: >-
+          count by (job, instance, namespace, cluster, expected_cluster) (awa_quorum{expected_cluster!=""})
+          unless on (job, instance, expected_cluster)
+          label_replace(count by (job, instance, cluster) (awa_quorum), "expected_cluster", "$1", "cluster", "(.*)")
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The cluster {{ $labels.cluster }} answers at {{ $labels.instance }}, not {{ $labels.expected_cluster }}.'
       # Service discovery removes the targets of instances that have ended.
       - alert: AwaClusterAbsent
-        expr: count by (cluster) (max_over_time(awa_quorum[1d])) unless on (cluster) awa_quorum
+        expr: count by (namespace, cluster) (max_over_time(awa_quorum[1d])) unless on (namespace, cluster) awa_quorum
         for: 2m
         labels:
           severity: critical
         annotations:
           summary: 'No node of {{ $labels.cluster }} can be scraped.'
       - alert: AwaNoQuorum
-        expr: max by (cluster) (awa_quorum) == 0 unless on (cluster) awa:problem:muted{code="no-quorum"}
+        expr: max by (namespace, cluster) (awa_quorum) == 0 unless on (namespace, cluster) awa:problem:muted{code="no-quorum"}
         for: 30s
         labels:
           severity: critical
@@ -44,9 +56,9 @@ groups:
           summary: '{{ $labels.cluster }} has no quorum: writes and jobs have stopped.'
       - alert: AwaNodeIsolated
         expr: >-
-          awa_quorum == 0 and on (cluster) awa_quorum == 1
-          unless on (cluster) awa:problem:muted{code="no-quorum"}
-          unless on (cluster, viewer) label_replace(awa_node_maintenance == 1, "viewer", "$1", "node", "(.*)")
+          awa_quorum == 0 and on (namespace, cluster) awa_quorum == 1
+          unless on (namespace, cluster) awa:problem:muted{code="no-quorum"}
+          unless on (namespace, cluster, viewer) label_replace(awa_node_maintenance == 1, "viewer", "$1", "node", "(.*)")
         for: 1m
         labels:
           severity: warning
@@ -61,8 +73,8 @@ groups:
           summary: 'The main loop of {{ $labels.viewer }} does not run.'
       - alert: AwaNodeOffline
         expr: >-
-          count by (cluster, node) (awa_node_info{state="offline", lifetime="permanent"} and on (cluster, viewer) awa_quorum == 1)
-          unless on (cluster, node) awa_node_maintenance == 1
+          count by (namespace, cluster, node) (awa_node_info{state="offline", lifetime="permanent"} and on (namespace, cluster, viewer) awa_quorum == 1)
+          unless on (namespace, cluster, node) awa_node_maintenance == 1
         for: 1m
         labels:
           severity: critical
@@ -70,8 +82,8 @@ groups:
           summary: '{{ $labels.node }} of {{ $labels.cluster }} is offline.'
       - alert: AwaNodeBehind
         expr: >-
-          max by (cluster, node) (awa_node_lag_entries and on (cluster, viewer, node) awa_node_online == 1) > 1000
-          unless on (cluster, node) awa_node_maintenance == 1
+          max by (namespace, cluster, node) (awa_node_lag_entries and on (namespace, cluster, viewer, node) awa_node_online == 1) > 1000
+          unless on (namespace, cluster, node) awa_node_maintenance == 1
         for: 5m
         labels:
           severity: warning
@@ -79,9 +91,9 @@ groups:
           summary: '{{ $labels.node }} is more than 1,000 log entries behind.'
       - alert: AwaClockOffset
         expr: >-
-          min by (cluster, node) (abs(awa_node_clock_offset_seconds)
-          unless on (cluster, node, viewer) label_replace(awa_quorum, "node", "$1", "viewer", "(.*)")) > 1
-          unless on (cluster, node) awa_node_maintenance == 1
+          min by (namespace, cluster, node) (abs(awa_node_clock_offset_seconds)
+          unless on (namespace, cluster, node, viewer) label_replace(awa_quorum, "node", "$1", "viewer", "(.*)")) > 1
+          unless on (namespace, cluster, node) awa_node_maintenance == 1
         for: 5m
         labels:
           severity: warning
@@ -89,8 +101,8 @@ groups:
           summary: 'The clock of {{ $labels.node }} differs from those of all other nodes by more than a second.'
       - alert: AwaNoLeader
         expr: >-
-          max by (cluster, name) (awa_leadership_has_leader{name!~"package[.].*"}) == 0
-          and on (cluster) awa:problem{code="leadership-vacant", severity!="info"}
+          max by (namespace, cluster, name) (awa_leadership_has_leader{name!~"package[.].*"}) == 0
+          and on (namespace, cluster) awa:problem{code="leadership-vacant", severity!="info"}
         for: 1m
         labels:
           severity: critical
@@ -98,9 +110,9 @@ groups:
           summary: 'The leadership {{ $labels.name }} has no leader.'
       - alert: AwaPackageDown
         expr: >-
-          max by (cluster, name) (awa_package_running) == 0
-          unless on (cluster, name) awa_package_info{state=~"halting|halted"}
-          and on (cluster) awa:problem{code=~"package-(not-running|failed)", severity!="info"}
+          max by (namespace, cluster, name) (awa_package_running) == 0
+          unless on (namespace, cluster, name) awa_package_info{state=~"halting|halted"}
+          and on (namespace, cluster) awa:problem{code=~"package-(not-running|failed)", severity!="info"}
         for: 1m
         labels:
           severity: critical
@@ -108,9 +120,9 @@ groups:
           summary: 'No node runs the package {{ $labels.name }}.'
       - alert: AwaJobFailed
         expr: >-
-          count by (cluster, name) (awa_job_failing == 1 and on (cluster, viewer, instance) awa_quorum == 1)
-          or count by (cluster, name) (awa_job_info{outcome=~"failed|unknown"} and on (cluster, viewer) awa_quorum == 1)
-          unless on (cluster, name) awa_job_state_info{state=~"retrying|paused|unregistered"}
+          count by (namespace, cluster, name) (awa_job_failing == 1 and on (namespace, cluster, viewer, instance) awa_quorum == 1)
+          or count by (namespace, cluster, name) (awa_job_info{outcome=~"failed|unknown"} and on (namespace, cluster, viewer) awa_quorum == 1)
+          unless on (namespace, cluster, name) awa_job_state_info{state=~"retrying|paused|unregistered"}
         for: 1m
         labels:
           severity: warning
@@ -119,42 +131,42 @@ groups:
       # Each success ends the alert above before it fires. Five changes are three failures.
       - alert: AwaJobUnstable
         expr: >-
-          count by (cluster, name) (changes(awa_job_failing[10m]) >= 5)
-          or on (cluster) count by (cluster) (changes(awa_jobs_failed[10m]) >= 5)
+          count by (namespace, cluster, name) (changes(awa_job_failing[10m]) >= 5)
+          or on (namespace, cluster) count by (namespace, cluster) (changes(awa_jobs_failed[10m]) >= 5)
         labels:
           severity: warning
         annotations:
           summary: 'Runs of {{ or $labels.name "jobs" }} have failed repeatedly in the last ten minutes.'
       - alert: AwaJobHanging
-        expr: count by (cluster, name) (awa_job_state_info{state="hanging"})
+        expr: count by (namespace, cluster, name) (awa_job_state_info{state="hanging"})
         for: 1m
         labels:
           severity: warning
         annotations:
           summary: 'A run of the job {{ $labels.name }} has not ended in time.'
       - alert: AwaJobOverdue
-        expr: count by (cluster, name) (awa_job_state_info{state="overdue"})
+        expr: count by (namespace, cluster, name) (awa_job_state_info{state="overdue"})
         for: 1m
         labels:
           severity: warning
         annotations:
           summary: 'The job {{ $labels.name }} has not started on time.'
       - alert: AwaServiceDown
-        expr: count by (cluster, name) (awa_service_info{level="critical"} and on (cluster, viewer) awa_quorum == 1)
+        expr: count by (namespace, cluster, name) (awa_service_info{level="critical"} and on (namespace, cluster, viewer) awa_quorum == 1)
         for: 1m
         labels:
           severity: critical
         annotations:
           summary: 'The service {{ $labels.name }} has failed.'
       - alert: AwaCheckFailed
-        expr: count by (cluster, name, node) (awa_check_info{level!="info"} and on (cluster, viewer) awa_quorum == 1)
+        expr: count by (namespace, cluster, name, node) (awa_check_info{level!="info"} and on (namespace, cluster, viewer) awa_quorum == 1)
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: 'The check {{ $labels.name }} fails on {{ $labels.node }}.'
       - alert: AwaDiskFailed
-        expr: awa_log_disk_failed == 1 unless on (cluster) awa:problem:muted{code="log-not-writable"}
+        expr: awa_log_disk_failed == 1 unless on (namespace, cluster) awa:problem:muted{code="log-not-writable"}
         for: 30s
         labels:
           severity: critical
@@ -163,7 +175,7 @@ groups:
       - alert: AwaDiskAlmostFull
         expr: >-
           awa_disk_available_bytes / awa_disk_size_bytes < 0.05
-          unless on (cluster, viewer) label_replace(awa_node_maintenance == 1, "viewer", "$1", "node", "(.*)")
+          unless on (namespace, cluster, viewer) label_replace(awa_node_maintenance == 1, "viewer", "$1", "node", "(.*)")
         for: 5m
         labels:
           severity: warning
@@ -171,8 +183,8 @@ groups:
           summary: 'Less than 5 % of the disk of {{ $labels.viewer }} is free.'
       - alert: AwaKeysExpire
         expr: >-
-          (min by (cluster) (awa_keys_expiry_timestamp_seconds) - time()) / 86400 < 30
-          unless on (cluster) awa:problem:muted{code="keys-expiring"}
+          (min by (namespace, cluster) (awa_keys_expiry_timestamp_seconds) - time()) / 86400 < 30
+          unless on (namespace, cluster) awa:problem:muted{code="keys-expiring"}
         for: 5m
         labels:
           severity: warning
@@ -181,7 +193,7 @@ groups:
       # The codes that one of the alerts above is reporting. Actuator names only annotated jobs, but counts all.
       - record: awa:problem:covered
         expr: >-
-          count by (cluster, code) (
+          count by (namespace, cluster, code) (
           label_replace(ALERTS{alertname=~"Awa(NoQuorum|NodeIsolated)"}, "code", "no-quorum", "", "")
           or label_replace(ALERTS{alertname="AwaNodeBlocked"}, "code", "status-outdated", "", "")
           or label_replace(ALERTS{alertname="AwaNodeOffline"}, "code", "node-offline", "", "")
@@ -190,10 +202,10 @@ groups:
           or label_replace(ALERTS{alertname="AwaNoLeader"}, "code", "leadership-vacant", "", "")
           or label_replace(ALERTS{alertname="AwaPackageDown"}, "code", "package-not-running", "", "")
           or label_replace(ALERTS{alertname="AwaPackageDown"}, "code", "package-failed", "", "")
-          unless on (cluster) (awa_package_info{state="degraded"} and on (cluster, viewer) awa_quorum == 1)
+          unless on (namespace, cluster) (awa_package_info{state="degraded"} and on (namespace, cluster, viewer) awa_quorum == 1)
           or (label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-failed", "", "")
           or label_replace(ALERTS{alertname="AwaJobFailed"}, "code", "job-lost", "", ""))
-          unless on (cluster) min by (cluster) (awa_jobs_failed) > count by (cluster) (ALERTS{alertname="AwaJobFailed"})
+          unless on (namespace, cluster) min by (namespace, cluster) (awa_jobs_failed) > count by (namespace, cluster) (ALERTS{alertname="AwaJobFailed"})
           or label_replace(ALERTS{alertname="AwaJobHanging"}, "code", "job-hanging", "", "")
           or label_replace(ALERTS{alertname="AwaJobOverdue"}, "code", "job-overdue", "", "")
           or label_replace(ALERTS{alertname="AwaServiceDown"}, "code", "service-down", "", "")
@@ -204,14 +216,14 @@ groups:
       # AwaServiceDown and AwaKeysExpire each cover only one severity of their code.
       - alert: AwaProblem
         expr: >-
-          count by (cluster, code, severity) (
+          count by (namespace, cluster, code, severity) (
           ((awa:problem{severity!="info"} unless awa:problem{code="node-offline", severity="warning"})
           or label_replace(awa:problem{code="node-offline", severity="warning"}, "code", "instance-lost", "", ""))
-          and on (cluster, viewer, instance) awa_quorum == 1
+          and on (namespace, cluster, viewer, instance) awa_quorum == 1
           or awa:problem{severity="critical", code!~"node-offline|no-quorum"})
-          unless on (cluster, code) awa:problem:covered
-          or count by (cluster, code, severity) (
-          awa:problem{code="service-down", severity="warning"} and on (cluster, viewer, instance) awa_quorum == 1
+          unless on (namespace, cluster, code) awa:problem:covered
+          or count by (namespace, cluster, code, severity) (
+          awa:problem{code="service-down", severity="warning"} and on (namespace, cluster, viewer, instance) awa_quorum == 1
           or awa:problem{code="keys-expiring", severity="critical"})
         for: 1m
         annotations:

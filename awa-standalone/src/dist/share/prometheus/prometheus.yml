@@ -14,3 +14,5 @@ scrape_configs:
       password_file: awa.password
     static_configs:
       - targets: ['10.0.0.1:7880', '10.0.0.2:7880', '10.0.0.3:7880']
+        labels:
+          expected_cluster: orders # the name of your cluster

@@ -301,3 +301,35 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="AwaDiskAlmostFull",viewer="b"}', value: 1}
+  - name: a healthy cluster hides nothing of its namesakes in other namespaces
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",namespace="staging",instance="a",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",namespace="staging",instance="a",viewer="a",code="no-quorum",severity="info"}', values: '1+0x10'}
+      - {series: 'awa_job_failing{cluster="c",namespace="staging",instance="a",viewer="a",name="report"}', values: '0+0x10'}
+      - {series: 'awa_quorum{cluster="c",namespace="split",instance="b",viewer="a"}', values: '0+0x10'}
+      - {series: 'awa_quorum{cluster="c",namespace="gone",instance="c",viewer="a"}', values: '1 1 stale'}
+      - {series: 'awa_quorum{cluster="c",namespace="failing",instance="d",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_job_failing{cluster="c",namespace="failing",instance="d",viewer="a",name="report"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",namespace="failing",instance="d",viewer="a",code="job-failed",severity="warning"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",namespace="actuator",instance="e"}', values: '1+0x10'}
+      - {series: 'awa_problem_severity{cluster="c",namespace="actuator",instance="e",code="job-failed"}', values: '2+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaNoQuorum",namespace="split"}', value: 1}
+          - {labels: '{alertname="AwaClusterAbsent",namespace="gone"}', value: 1}
+          - {labels: '{alertname="AwaJobFailed",namespace="failing"}', value: 1}
+          - {labels: '{alertname="AwaProblem",namespace="actuator"}', value: 1}
+  - name: another cluster answers at a target
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="shop",expected_cluster="shop",instance="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="billing",expected_cluster="shop",instance="b"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="billing",instance="c"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaWrongCluster",instance="b"}', value: 1}
