@@ -36,8 +36,8 @@ def check_all(severity: str) -> None:
 
 def check_second_host() -> None:
     raised = set(re.findall(r"\[([\w-]+)\]", " ".join(zabbix.reports("second", "JMX"))))
-    assert {"pool-exhausted", "hook-failed", "fence-unavailable", "database-unavailable"} <= raised, raised
-    assert not {"job-failed", "instance-lost", "service-down"} & raised, raised
+    assert {"alerts-not-recorded", "leader-task-not-stopped"} <= raised, raised
+    assert not {"job-failed", "instance-lost", "service-down", "pool-exhausted"} & raised, raised
     print("a second JMX host adds what only its node may know")
 
 

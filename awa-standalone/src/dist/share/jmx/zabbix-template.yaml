@@ -30,9 +30,7 @@ zabbix_export:
               parameters:
                 - |
                   // Problems that other nodes may not know, and whose subject is not the node.
-                  var LOCAL = ['database-behind', 'database-unavailable', 'fence-unavailable', 'handler-failed', 'hook-failed', 'hook-not-stopped',
-                    'interface-failed', 'leader-task-not-stopped', 'messages-refused', 'node-isolated', 'package-not-recorded', 'pool-exhausted',
-                    'alerts-not-recorded', 'lease-lost', 'receiver-failed', 'store-failed', 'tie-breaker-unavailable'];
+                  var LOCAL = ['alerts-not-recorded', 'handler-failed', 'leader-task-not-stopped', 'node-isolated'];
 
                   // Returns the alarms that have a trigger for the problem, and otherwise that of its code.
                   function keysOf(code, severity, subject, bean) {

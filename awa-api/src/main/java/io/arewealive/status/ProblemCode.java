@@ -192,7 +192,19 @@ public enum ProblemCode {
     /** The reporting node cannot deliver alerts to a receiver. */
     RECEIVER_FAILED,
     /** The cluster cannot store alerts, so its receivers get none. */
-    ALERTS_NOT_RECORDED;
+    ALERTS_NOT_RECORDED,
+    /** A hook runs nowhere, because the leader of its leadership does not have it. */
+    HOOK_NOT_RUNNING,
+    /** A lock is still held, although its holder is gone and has not asked to keep it. */
+    LOCK_ORPHANED,
+    /** A cluster of the same name runs in another schema of the database. */
+    SAME_NAME_CLUSTER,
+    /** The application has not become ready, so its annotated methods have not begun. */
+    TASKS_NOT_STARTED,
+    /** An annotated method is not executed when it should be. */
+    TASK_SKIPPED,
+    /** An annotated method can run on several instances at the same time. */
+    TASK_UNPROTECTED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -115,6 +115,7 @@ class ReferencePagesTest {
         return switch (policy.hold()) {
             case NEVER -> "no alert | ";
             case NONE -> "none | " + source;
+            case QUIET_DEPLOYMENT -> "15 minutes; information until then | " + source;
             case SHORT -> "`awa.notify.hold` | " + source;
             default -> policy.hold().with(Duration.ZERO).toMinutes() + " minutes | " + source;
         };

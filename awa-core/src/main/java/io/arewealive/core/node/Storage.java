@@ -10,6 +10,7 @@ import io.arewealive.core.storage.database.StorePlace;
 import io.arewealive.core.storage.database.TableStore;
 import io.arewealive.core.storage.database.TableStores;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
+import io.arewealive.core.storage.discovery.SameNameClusters;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.pool.Dependence;
 import io.arewealive.core.storage.pool.HostConnections;
@@ -34,6 +35,7 @@ final class Storage implements AutoCloseable {
     private final Optional<HostConnections> discoveryConnections;
     private final Optional<HostConnections> tieBreakerConnections;
     private final Optional<DiscoveryTable> discoveryTable;
+    private final SameNameClusters sameName;
 
     /** @param needsDatabase whether the quorum may depend on a request of this node */
     Storage(
@@ -61,8 +63,9 @@ final class Storage implements AutoCloseable {
         tieBreakerConnections = tieBreaker.equals(discovery)
                 ? discoveryConnections
                 : tieBreaker.map(source -> connect.apply(source, "witness"));
-        discoveryTable = discoveryConnections.map(
-                connections -> new DiscoveryTable(connections, config.identity().cluster(), settings.createsTable()));
+        sameName = new SameNameClusters(config.identity().cluster(), threads::nowNanos);
+        discoveryTable = discoveryConnections.map(connections -> new DiscoveryTable(
+                connections, config.identity().cluster(), settings.createsTable(), Optional.of(sameName)));
     }
 
     /** Returns the table through which the nodes find each other, if they use one. */
@@ -70,9 +73,9 @@ final class Storage implements AutoCloseable {
         return discoveryTable;
     }
 
-    /** Returns the problems with the pools of the application. */
+    /** Returns the problems with the pools and the database of the application. */
     Stream<Problem> problems() {
-        return connections().flatMap(each -> each.problem().stream());
+        return Stream.concat(connections().flatMap(each -> each.problem().stream()), sameName.problem().stream());
     }
 
     Stream<HostConnections> connections() {

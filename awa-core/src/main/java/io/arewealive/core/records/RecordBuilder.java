@@ -81,6 +81,11 @@ public final class RecordBuilder {
         return value.isEmpty() ? this : put(name, value);
     }
 
+    /** Adds a list of texts, unless it is empty. */
+    public RecordBuilder putIfSet(String name, List<String> values) {
+        return values.isEmpty() ? this : put(name, values);
+    }
+
     /** Adds a time. */
     public RecordBuilder put(String name, Instant value) {
         return put(name, IsoTimes.format(value));

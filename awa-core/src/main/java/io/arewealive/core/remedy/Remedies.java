@@ -86,6 +86,12 @@ public final class Remedies {
         return write("awa kv lease revoke --force " + lease, "keyValue().write(…) with a KvWrite.Revoke of " + lease);
     }
 
+    public static Remedy releaseLock(String name, long token, long lease) {
+        return write(
+                "awa lock release " + shellWord(name) + " " + token + " --force",
+                "keyValue().write(…) with a KvWrite.Revoke of " + lease);
+    }
+
     public static Remedy showLeadership(String name) {
         return read("awa leadership show " + name, "status().leaderships()").withEndpoint("/leaderships");
     }

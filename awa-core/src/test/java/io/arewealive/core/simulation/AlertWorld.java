@@ -1,5 +1,6 @@
 package io.arewealive.core.simulation;
 
+import static io.arewealive.core.alerts.rules.AlertKey.SUMMARY;
 import static io.arewealive.core.simulation.Simulation.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -32,7 +33,6 @@ final class AlertWorld {
     /** Includes the longest pause between attempts, the turn of the third sender, and the time for which a new process clears nothing. */
     private static final Duration LIMIT = Duration.ofSeconds(150);
 
-    private static final AlertKey SUMMARY = new AlertKey(ProblemCode.MORE_PROBLEMS, "alerts");
     private static final int MAX_OPEN = 100;
 
     final Simulation simulation;

@@ -10,8 +10,10 @@ import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.Schedule;
 import io.arewealive.part.Registration;
+import io.arewealive.status.Problem;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,8 +26,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -56,6 +60,8 @@ final class ActiveTasks {
 
     private final Set<List<?>> registered = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isKeptAlive = new AtomicBoolean();
+    private final Set<Problem> mistakes = new CopyOnWriteArraySet<>();
+    private final SkippedCalls skipped;
     private boolean isReplaced;
 
     /** The calls of {@link LeaderOnly} methods, under the names of their leaderships. */
@@ -73,6 +79,7 @@ final class ActiveTasks {
         this.beans = beans;
         this.resolver = resolver;
         this.environment = environment;
+        this.skipped = new SkippedCalls(awa);
     }
 
     void register() {
@@ -91,16 +98,29 @@ final class ActiveTasks {
 
     private void register(String bean, Class<?> type) {
         findNew(bean, type, LeaderOnly.class).forEach(task -> {
-            TaskWarnings.checkAsync(task);
+            checkAnnotations(task);
             TaskWarnings.checkProfile(task);
             TaskWarnings.checkFirstCall(task, resolver);
-            leadership(task.annotation());
+            skipped.of(task.method(), leadership(task.annotation()).name());
         });
         findNew(bean, type, WhileLeader.class).forEach(this::runWhileLeader);
         findNew(bean, type, ClusterScheduled.class).forEach(this::schedule);
         if ((!whileLeader.isEmpty() || !jobs.isEmpty()) && !isKeptAlive.getAndSet(true)) {
             keepProcessAlive();
         }
+    }
+
+    private void checkAnnotations(TaskMethod<?> task) {
+        for (Problem problem : TaskProblems.ofAnnotations(task)) {
+            if (mistakes.add(problem)) {
+                TaskWarnings.log(task, problem);
+            }
+        }
+    }
+
+    /** Returns the problems of methods that are skipped or not protected. */
+    Stream<Problem> problems() {
+        return Stream.concat(mistakes.stream(), skipped.problems().stream());
     }
 
     private <A extends Annotation> List<TaskMethod<A>> findNew(String bean, Class<?> type, Class<A> annotation) {
@@ -120,12 +140,16 @@ final class ActiveTasks {
         thread.start();
     }
 
-    void proceedIfLeader(LeaderOnly annotation, MethodInvocation invocation) throws Throwable {
+    void proceedIfLeader(Method method, LeaderOnly annotation, MethodInvocation invocation) throws Throwable {
         calls.run("the method " + invocation.getMethod().getName(), () -> {
             Leadership leadership = leadership(annotation);
             leaderCalls.runEvenIfClosed(leadership.name(), () -> {
+                SkippedCalls.Calls history = skipped.of(method, leadership.name());
                 if (leadership.isLeader()) {
+                    history.executed();
                     invocation.proceed();
+                } else {
+                    history.skipped();
                 }
             });
         });
@@ -137,6 +161,7 @@ final class ActiveTasks {
      */
     CompletableFuture<?> stop() {
         stopped.complete(true);
+        skipped.close();
         jobs.values().forEach(Registration::close);
         CompletableFuture<?> ended = calls.close();
         List<String> inUse = leaderCalls.names();
@@ -205,7 +230,7 @@ final class ActiveTasks {
 
     private void runWhileLeader(TaskMethod<WhileLeader> task) {
         task.requireOptionalParameter(long.class);
-        TaskWarnings.checkAsync(task);
+        checkAnnotations(task);
         String name = resolver.apply(task.annotation().value());
         String group = resolver.apply(task.annotation().balancingGroup());
         if (!group.isEmpty() && !groups.computeIfAbsent(name, unused -> group).equals(group)) {
@@ -243,8 +268,7 @@ final class ActiveTasks {
             throw new IllegalStateException(
                     task.description() + " must have a unique name, but another job is named " + name);
         }
-        TaskWarnings.checkAsync(task);
-        TaskWarnings.checkOtherAnnotations(task);
+        checkAnnotations(task);
         TaskWarnings.checkZone(task, attributes, ZoneId.systemDefault());
         JobOptions options = attributes.options().withStopTimeout(stopTimeout(environment));
         for (JobInterceptor interceptor : interceptors(task)) {

@@ -31,6 +31,8 @@ public final class AwaAutoConfiguration {
 
     private final ShutdownWait shutdown = new ShutdownWait();
 
+    private final ChildContexts children = new ChildContexts();
+
     AwaAutoConfiguration() {}
 
     @Bean(NODE_BEAN)
@@ -63,7 +65,13 @@ public final class AwaAutoConfiguration {
     @Conditional(IfEnabled.class)
     TaskLifecycle awaTaskLifecycle(
             Awa awa, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
-        return new TaskLifecycle(awa, beans, environment, () -> started.complete(true), shutdown);
+        return new TaskLifecycle(awa, beans, environment, () -> started.complete(true), shutdown, children);
+    }
+
+    @Bean
+    @Conditional(IfEnabled.class)
+    ChildContexts awaChildContexts() {
+        return children;
     }
 
     @Bean

@@ -53,7 +53,7 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
             Class<?> type = AopUtils.getTargetClass(Objects.requireNonNull(invocation.getThis()));
             Method method = AopUtils.getMostSpecificMethod(invocation.getMethod(), type);
             LeaderOnly annotation = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
-            tasks.get().proceedIfLeader(Objects.requireNonNull(annotation), invocation);
+            tasks.get().proceedIfLeader(method, Objects.requireNonNull(annotation), invocation);
         }
         return null;
     }

@@ -1,12 +1,14 @@
 package io.arewealive.spring;
 
 import io.arewealive.Awa;
-import java.time.Duration;
+import io.arewealive.part.Registration;
+import io.arewealive.spi.ProblemSources;
+import io.arewealive.status.Problem;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
@@ -19,16 +21,16 @@ import org.springframework.core.env.ConfigurableEnvironment;
 final class TaskLifecycle
         implements SmartLifecycle, SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
 
-    private static final Duration READY_WARNING = Duration.ofSeconds(10);
-
     private final Awa awa;
     private final ConfigurableListableBeanFactory beans;
     private final ConfigurableEnvironment environment;
     private final Runnable onStart;
     private final ShutdownWait shutdown;
+    private final ChildContexts children;
     private boolean ready;
     private boolean running;
-    private CountDownLatch waitEnded = new CountDownLatch(0);
+    private Registration problemSource = () -> {};
+    private volatile Optional<ReadyWait> readyWait = Optional.empty();
     private volatile Optional<ActiveTasks> latest = Optional.empty();
 
     TaskLifecycle(
@@ -36,7 +38,9 @@ final class TaskLifecycle
             ConfigurableListableBeanFactory beans,
             ConfigurableEnvironment environment,
             Runnable onStart,
-            ShutdownWait shutdown) {
+            ShutdownWait shutdown,
+            ChildContexts children) {
+        this.children = children;
         this.shutdown = shutdown;
         this.onStart = onStart;
         this.awa = awa;
@@ -81,7 +85,7 @@ final class TaskLifecycle
             return;
         }
         ready = true;
-        waitEnded.countDown();
+        readyWait.ifPresent(ReadyWait::end);
         activateIfReady();
     }
 
@@ -91,22 +95,23 @@ final class TaskLifecycle
         onStart.run();
         activateIfReady();
         if (!ready) {
-            var ended = new CountDownLatch(1);
-            waitEnded = ended;
-            var thread = new Thread(() -> warnUnless(ended), "awa-ready-wait");
-            thread.setDaemon(true);
-            thread.start();
+            readyWait = Optional.of(new ReadyWait(awa, beans, this::resolve));
+            readyWait.get().begin();
+        }
+        if (awa instanceof ProblemSources node) {
+            problemSource = node.addProblemSource(this::problems);
         }
     }
 
-    private void warnUnless(CountDownLatch ended) {
-        try {
-            if (!ended.await(READY_WARNING.toSeconds(), TimeUnit.SECONDS)) {
-                TaskWarnings.notReady(beans, READY_WARNING);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    /** Takes no lock, because any thread of the node may call it. */
+    private List<Problem> problems() {
+        return Stream.of(
+                        readyWait.flatMap(ReadyWait::problem).stream(),
+                        active().stream().flatMap(ActiveTasks::problems),
+                        children.problems().stream())
+                .flatMap(Function.identity())
+                .distinct()
+                .toList();
     }
 
     private void activateIfReady() {
@@ -126,7 +131,8 @@ final class TaskLifecycle
     @Override
     public synchronized void stop() {
         running = false;
-        waitEnded.countDown();
+        readyWait.ifPresent(ReadyWait::end);
+        problemSource.close();
         active().ifPresent(tasks -> {
             shutdown.expect(tasks.stop());
             shutdown.handOverAfter(tasks.leaderCallsEnded());

@@ -55,13 +55,16 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
 
     static <A extends Annotation> List<TaskMethod<A>> findIn(
             Supplier<Object> bean, Class<?> type, Class<A> annotationType) {
+        return annotatedIn(type, annotationType).entrySet().stream()
+                .map(each -> new TaskMethod<>(bean, type, each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    /** Returns the methods with an annotation, including those that are invalid. */
+    static <A extends Annotation> Map<Method, A> annotatedIn(Class<?> type, Class<A> annotationType) {
         MethodIntrospector.MetadataLookup<A> lookup =
                 method -> AnnotatedElementUtils.findMergedAnnotation(method, annotationType);
-        return isInspectable(type)
-                ? MethodIntrospector.selectMethods(type, lookup).entrySet().stream()
-                        .map(each -> new TaskMethod<>(bean, type, each.getKey(), each.getValue()))
-                        .toList()
-                : List.of();
+        return isInspectable(type) ? MethodIntrospector.selectMethods(type, lookup) : Map.of();
     }
 
     /** The methods of a library's bean may refer to optional classes that are missing. */

@@ -1,21 +1,17 @@
 package io.arewealive.spring;
 
+import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
-import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Logs uses of the annotations that are valid, but rarely do what their author expects. */
@@ -25,23 +21,8 @@ final class TaskWarnings {
 
     private TaskWarnings() {}
 
-    static void checkAsync(TaskMethod<?> task) {
-        if (Stream.of(task.method(), task.type())
-                .anyMatch(element -> AnnotatedElementUtils.hasAnnotation(element, Async.class))) {
-            LOG.warn(task.description()
-                    + " is @Async: the call returns at once, so its work can overlap on several instances,"
-                    + " and failures go unnoticed; remove @Async");
-        }
-    }
-
-    static void checkOtherAnnotations(TaskMethod<ClusterScheduled> task) {
-        if (AnnotatedElementUtils.hasAnnotation(task.method(), LeaderOnly.class)) {
-            LOG.warn(
-                    task.description()
-                            + " is also @LeaderOnly, so a run on another instance does nothing and counts as a success; remove @LeaderOnly");
-        } else if (AnnotatedElementUtils.hasAnnotation(task.method(), Scheduled.class)) {
-            LOG.warn(task.description() + " is also @Scheduled, so every instance runs it; remove @Scheduled");
-        }
+    static void log(TaskMethod<?> task, Problem problem) {
+        LOG.warn(task.description() + " " + problem.message() + "; " + problem.remedy());
     }
 
     static void checkProfile(TaskMethod<LeaderOnly> task) {
@@ -50,19 +31,6 @@ final class TaskWarnings {
             LOG.warn(task.description()
                     + " depends on a profile, so it never runs while an instance without that profile leads;"
                     + " if there are such instances, give its leadership a name");
-        }
-    }
-
-    static void notReady(ConfigurableListableBeanFactory beans, Duration waited) {
-        List<TaskMethod<?>> tasks = new ArrayList<>(TaskMethod.findAll(beans, ClusterScheduled.class));
-        tasks.addAll(TaskMethod.findAll(beans, WhileLeader.class));
-        tasks.addAll(TaskMethod.findAll(beans, LeaderOnly.class));
-        if (!tasks.isEmpty()) {
-            LOG.warn(
-                    tasks.get(0).description() + (tasks.size() == 1 ? "" : " and " + (tasks.size() - 1) + " more")
-                            + " cannot run on this instance yet: there is no ApplicationReadyEvent "
-                            + waited.toSeconds()
-                            + " s after the start; if an ApplicationRunner or CommandLineRunner blocks, move its work to another thread");
         }
     }
 

@@ -11,6 +11,9 @@ import io.arewealive.status.ProblemCode;
  */
 public record AlertKey(ProblemCode code, String subject) {
 
+    /** Stands for the problems beyond a limit. */
+    public static final AlertKey SUMMARY = new AlertKey(ProblemCode.MORE_PROBLEMS, "alerts");
+
     /** Returns the key of a problem. */
     public static AlertKey of(Problem problem) {
         String subject = problem.subject();

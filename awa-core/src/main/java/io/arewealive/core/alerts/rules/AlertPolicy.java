@@ -32,6 +32,8 @@ public record AlertPolicy(Source source, Hold hold) {
         RESTART(Duration.ofMinutes(2)),
         /** Longer than a deployment, in which the nodes differ. */
         DEPLOYMENT(Duration.ofMinutes(15)),
+        /** The same, and the status shows the problem as information until then, so that no console alarms either. */
+        QUIET_DEPLOYMENT(Duration.ofMinutes(15)),
         /** The problem raises no alert: it is information, a passing state, or the consequence of another one. It keeps an open alert open. */
         NEVER(Duration.ZERO);
 
@@ -87,6 +89,7 @@ public record AlertPolicy(Source source, Hold hold) {
                     HANDLER_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.RESTART);
             case HEAP_TOO_SMALL, INSECURE, PACKAGE_FILES_DIFFER, SERVICE_SETTINGS_DIFFER ->
                 new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT);
+            case HOOK_NOT_RUNNING, LOCK_ORPHANED -> new AlertPolicy(Source.CLUSTER, Hold.QUIET_DEPLOYMENT);
             case NODE_SUSPECT,
                     NODE_LEFT,
                     NODE_NEVER_HEARD,
@@ -98,6 +101,7 @@ public record AlertPolicy(Source source, Hold hold) {
                     SETTING_OVERRIDDEN,
                     SNMP_PORT_CHANGED,
                     DATABASE_EXCLUDED,
+                    SAME_NAME_CLUSTER,
                     LOCAL_SERVER_DOWN,
                     JOB_PAUSED,
                     PACKAGE_NODE_LOST,
@@ -132,6 +136,8 @@ public record AlertPolicy(Source source, Hold hold) {
             case NOT_JOINED, FORMATION_WAITS, MESSAGES_REFUSED, DATABASE_BEHIND, PACKAGE_UNUSABLE, RECEIVER_FAILED ->
                 new AlertPolicy(Source.NODE, Hold.RESTART);
             case SCHEDULES_DIFFER -> new AlertPolicy(Source.NODE, Hold.DEPLOYMENT);
+            case TASKS_NOT_STARTED, TASK_SKIPPED, TASK_UNPROTECTED ->
+                new AlertPolicy(Source.NODE, Hold.QUIET_DEPLOYMENT);
             case HOOK_NOT_STOPPED -> new AlertPolicy(Source.NODE_UNMUTED, Hold.NONE);
             case NO_QUORUM, NODE_FAILED, STATUS_OUTDATED, ALERTS_NOT_RECORDED ->
                 new AlertPolicy(Source.DIRECT, Hold.SHORT);

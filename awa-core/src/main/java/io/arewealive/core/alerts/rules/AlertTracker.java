@@ -1,5 +1,7 @@
 package io.arewealive.core.alerts.rules;
 
+import static io.arewealive.core.alerts.rules.AlertKey.SUMMARY;
+
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -26,7 +28,6 @@ public final class AlertTracker {
     /** How long a problem must be absent before its alert is cleared. This also bridges the gap between two codes of one failure. */
     public static final Duration SETTLE = Duration.ofSeconds(5);
 
-    private static final AlertKey SUMMARY = new AlertKey(ProblemCode.MORE_PROBLEMS, "alerts");
     private static final Comparator<Report> MOST_SEVERE_FIRST = Comparator.comparing(Report::severity)
             .thenComparing(each -> AlertPolicy.isCause(each.problem().code()))
             .reversed();

@@ -19,6 +19,11 @@ record DriverListener(DriverRun run) implements StoppableListener {
         return !run.onlyTells();
     }
 
+    @Override
+    public Optional<String> hook() {
+        return Optional.of(run.status().name());
+    }
+
     /** After a loss, returns only when the driver has stopped. */
     @Override
     public void changed(boolean leads, long token) {

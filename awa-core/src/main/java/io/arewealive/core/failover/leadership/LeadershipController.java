@@ -298,6 +298,10 @@ public final class LeadershipController {
         submit(() -> leaderships.hasWork(name, now));
     }
 
+    void setHooks(String name, List<String> hooks) {
+        submit(() -> leaderships.setHooks(name, hooks));
+    }
+
     void resign(String name, Duration pause) {
         submit(() -> leaderships.resign(name, pause, now()));
     }

@@ -41,7 +41,8 @@ final class LeadershipRecords {
                     .putIfSet("hasWork", candidate.hasWork())
                     .putIfSet("group", candidate.group())
                     .putIfSet("failure", candidate.failure())
-                    .putIfSet("formerFailure", candidate.formerFailure()),
+                    .putIfSet("formerFailure", candidate.formerFailure())
+                    .putIfSet("hooks", candidate.hooks()),
             fields -> new Candidate(
                     fields.node("node"),
                     fields.text("name"),
@@ -49,7 +50,8 @@ final class LeadershipRecords {
                     fields.flag("hasWork", false),
                     fields.text("group", ""),
                     fields.text("failure", ""),
-                    fields.text("formerFailure", "")));
+                    fields.text("formerFailure", ""),
+                    fields.texts("hooks")));
 
     private LeadershipRecords() {}
 

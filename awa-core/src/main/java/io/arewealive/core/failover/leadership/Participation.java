@@ -48,6 +48,7 @@ public final class Participation implements Leadership {
     private @Nullable ClassLoader loader;
 
     private boolean hasWork;
+    private List<String> hooks = List.of();
     private long currentToken;
     private volatile long endingToken;
     private long closedNanos;
@@ -238,6 +239,15 @@ public final class Participation implements Leadership {
         if (now != hasWork) {
             hasWork = now;
             controller.hasWork(name, now);
+        }
+        List<String> names = listeners.keySet().stream()
+                .filter(Participation::isWork)
+                .flatMap(listener -> ((StoppableListener) listener).hook().stream())
+                .sorted()
+                .toList();
+        if (!names.equals(hooks)) {
+            hooks = names;
+            controller.setHooks(name, names);
         }
     }
 

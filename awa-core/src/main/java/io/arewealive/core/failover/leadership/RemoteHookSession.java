@@ -23,6 +23,7 @@ final class RemoteHookSession implements StoppableListener {
     private static final long POLL_MILLIS = 100;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
+    private final String name;
     private final String leadership;
     private final String node;
     private final Duration stop;
@@ -41,6 +42,7 @@ final class RemoteHookSession implements StoppableListener {
      * @param seal the digest in leases that allow for that time. The driver does not start with any other lease
      */
     RemoteHookSession(DriverStatus how, String node, Duration stop, String seal, LongSupplier nanos) {
+        this.name = how.name();
         this.leadership = how.leadership();
         this.node = node;
         this.stop = stop;
@@ -53,6 +55,11 @@ final class RemoteHookSession implements StoppableListener {
 
     boolean isOf(String other, Duration otherStop) {
         return leadership.equals(other) && stop.equals(otherStop);
+    }
+
+    @Override
+    public Optional<String> hook() {
+        return Optional.of(name);
     }
 
     Duration stop() {

@@ -20,4 +20,9 @@ public interface StoppableListener extends LeadershipListener {
     default boolean isWork() {
         return true;
     }
+
+    /** Returns the name of the hook that this listener serves; empty if it serves none. */
+    default Optional<String> hook() {
+        return Optional.empty();
+    }
 }

@@ -70,11 +70,20 @@ final class LockLease {
 
     /** Binds the key to a new lease. */
     void replace(Duration time, Duration timeout, Consumer<Outcome> then) {
+        replace(holder, time, timeout, then);
+    }
+
+    /** Binds the key to its last lease, which is meant to outlast the holder. */
+    void keepFor(Duration time, Consumer<Outcome> then) {
+        replace(holder.closed(), time, WRITE_TIMEOUT, then);
+    }
+
+    private void replace(LockHolder content, Duration time, Duration timeout, Consumer<Outcome> then) {
         // The outcome has the revision of the last change, which must be that of the lock: the revocation must delete
         // no key.
         var unknownEnd = new KvWrite.Set(KvKeys.OWN + KvState.LOCK_ENDS + name, KvValue.of(""), KvWrite.NEW_LEASE);
         write(
-                List.of(new KvWrite.Grant(time), unknownEnd, set(holder.withToken(token)), new KvWrite.Revoke(number)),
+                List.of(new KvWrite.Grant(time), unknownEnd, set(content.withToken(token)), new KvWrite.Revoke(number)),
                 timeout,
                 then);
     }

@@ -17,24 +17,31 @@ public final class LockRecords {
                     .put("name", holder.name())
                     .put("since", holder.since())
                     .putIfSet("request", holder.request())
-                    .put("token", holder.token()),
+                    .put("token", holder.token())
+                    .putIfSet("open", holder.isOpen()),
             fields -> new LockHolder(
                     fields.node("node"),
                     fields.text("name"),
                     fields.time("since"),
                     fields.text("request", ""),
-                    fields.findNumber("token")));
+                    fields.findNumber("token"),
+                    fields.flag("open", false)));
 
     /**
      * The holder of a lock, and since when it holds it.
      *
      * @param request distinguishes the attempts of one node
      * @param token the fencing token, if that is no longer the number of the lease
+     * @param isOpen whether the holder has yet to close the lock. It is false for one that is kept on purpose, and in records of earlier versions
      */
-    record LockHolder(NodeId node, String name, Instant since, String request, OptionalLong token) {
+    record LockHolder(NodeId node, String name, Instant since, String request, OptionalLong token, boolean isOpen) {
 
         LockHolder withToken(long number) {
-            return new LockHolder(node, name, since, request, OptionalLong.of(number));
+            return new LockHolder(node, name, since, request, OptionalLong.of(number), isOpen);
+        }
+
+        LockHolder closed() {
+            return new LockHolder(node, name, since, request, token, false);
         }
 
         boolean isSameRequest(LockHolder other) {

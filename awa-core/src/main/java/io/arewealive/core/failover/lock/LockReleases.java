@@ -117,8 +117,7 @@ final class LockReleases {
             } else {
                 // Leases count whole milliseconds, and this one must not end early.
                 long millis = (Math.max(MIN_LEASE_NANOS, endNanos - sentNanos) + 999_999) / 1_000_000;
-                lease.replace(
-                        Duration.ofMillis(millis), LockLease.WRITE_TIMEOUT, outcome -> replaced(outcome, sentNanos));
+                lease.keepFor(Duration.ofMillis(millis), outcome -> replaced(outcome, sentNanos));
             }
         }
 

@@ -128,7 +128,7 @@ public record LockRequest(
     private LockAttempt writeOnce(Duration timeout, Optional<LockQueue> queue) {
         ClusterStatus status = context.snapshot().get().status();
         var holder = new LockRecords.LockHolder(
-                status.viewerId(), status.viewer(), context.wall().get(), newId.get(), OptionalLong.empty());
+                status.viewerId(), status.viewer(), context.wall().get(), newId.get(), OptionalLong.empty(), true);
         var lock = new HeldLock(context, waits, new LockLease(context, name, holder), releases, atMost);
         Function<List<KvWrite>, Outcome> acquire =
                 others -> waits.outcomeOf(then -> lock.acquire(atMost, others, timeout, then));

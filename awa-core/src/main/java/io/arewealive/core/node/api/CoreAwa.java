@@ -20,7 +20,10 @@ import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.heartbeat.Monitoring;
 import io.arewealive.internal.FormerQuestions;
 import io.arewealive.node.NodeId;
+import io.arewealive.part.Registration;
+import io.arewealive.spi.ProblemSources;
 import io.arewealive.status.LocalState;
+import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +32,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Implements the part of the public API that is only available within the JVM of the node. Contains no logic. */
-public final class CoreAwa extends CoreCluster implements Awa {
+public final class CoreAwa extends CoreCluster implements Awa, ProblemSources {
 
     private final SnapshotHolder snapshots;
+    private final StatusAssembler statusAssembler;
     private final Failover failover;
     private final CoreMonitoring monitoring;
     private final NodeRequests requests;
@@ -56,6 +60,7 @@ public final class CoreAwa extends CoreCluster implements Awa {
             Runnable closing) {
         super(sources, commands, false);
         this.snapshots = sources.snapshots();
+        this.statusAssembler = sources.statusAssembler();
         this.failover = failover;
         this.monitoring = new CoreMonitoring(registries, operations(), commands.wording());
         this.requests = requests;
@@ -122,6 +127,11 @@ public final class CoreAwa extends CoreCluster implements Awa {
         } catch (RejectedException e) {
             throw new IllegalStateException(e.describe(wording), e);
         }
+    }
+
+    @Override
+    public Registration addProblemSource(Supplier<List<Problem>> source) {
+        return statusAssembler.addProblemSource(source);
     }
 
     @Override

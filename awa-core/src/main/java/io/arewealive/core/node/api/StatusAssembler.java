@@ -1,6 +1,6 @@
 package io.arewealive.core.node.api;
 
-import io.arewealive.core.alerts.SharedProblems;
+import io.arewealive.core.alerts.ShownProblems;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.controller.MajorityClock;
@@ -9,9 +9,11 @@ import io.arewealive.core.failover.jobs.JobProblems;
 import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.jobs.JobSection;
 import io.arewealive.core.failover.jobs.LostJobs;
+import io.arewealive.core.failover.leadership.IdleHooks;
 import io.arewealive.core.failover.leadership.LeaderTaskProblems;
 import io.arewealive.core.failover.leadership.LeadershipView;
 import io.arewealive.core.failover.leadership.VacantLeaderships;
+import io.arewealive.core.failover.lock.OrphanedLocks;
 import io.arewealive.core.failover.packages.ColocatedPackages;
 import io.arewealive.core.failover.packages.PackageProblems;
 import io.arewealive.core.failover.packages.rules.PackageSection;
@@ -28,6 +30,7 @@ import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
+import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.Problem;
@@ -43,6 +46,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +66,7 @@ public final class StatusAssembler {
     private final Supplier<Instant> wall;
     private final HeapCheck heap = HeapCheck.ofProcess();
     private final Map<String, List<Problem>> byInterface = new ConcurrentHashMap<>();
+    private final List<Supplier<List<Problem>>> frameworks = new CopyOnWriteArrayList<>();
     private volatile Supplier<List<Problem>> localProblems = List::of;
     private volatile Supplier<List<DriverStatus>> drivers = List::of;
     private volatile Supplier<Map<String, String>> scheduleConflicts = Map::of;
@@ -106,13 +111,18 @@ public final class StatusAssembler {
         localProblems = source;
     }
 
+    Registration addProblemSource(Supplier<List<Problem>> source) {
+        frameworks.add(source);
+        return () -> frameworks.remove(source);
+    }
+
     public void setProblems(String who, List<Problem> problems) {
         byInterface.put(who, List.copyOf(problems));
     }
 
     /** Returns the status according to the latest snapshot. */
     public ClusterStatus status() {
-        return SharedProblems.addTo(observed(), records.snapshot());
+        return ShownProblems.of(observed(), records.snapshot());
     }
 
     /** Returns the same without the problems that only other nodes observe. */
@@ -128,7 +138,7 @@ public final class StatusAssembler {
 
     /** Returns the complete status for one that the loop has just provided. */
     public ClusterStatus assemble(ClusterStatus answered) {
-        return SharedProblems.addTo(assemble(answered, new ArrayList<>()), records.snapshot());
+        return ShownProblems.of(assemble(answered, new ArrayList<>()), records.snapshot());
     }
 
     private static Problem outdated(String viewer, Duration age) {
@@ -158,6 +168,7 @@ public final class StatusAssembler {
         heap.refusal(snapshots.latest().settings(), wording)
                 .ifPresent(why -> added.add(tooLarge(status.viewer(), why, wording)));
         added.addAll(threads.problems());
+        frameworks.forEach(source -> added.addAll(part("the application", List.of(), added, source)));
         RecordSnapshot now = records.snapshot();
         List<LeadershipStatus> leaderships =
                 part("leaderships", List.of(), added, () -> leaderships(now, status, added));
@@ -165,6 +176,7 @@ public final class StatusAssembler {
         JobSection jobs = part("schedules", JobSection.EMPTY, added, () -> jobs(now, status, added));
         List<PackageStatus> packages =
                 part("packages", List.of(), added, () -> packages(now, leaderships, status, added));
+        added.addAll(part("locks", List.of(), added, () -> OrphanedLocks.of(now, status, wording)));
         added.addAll(part("workers", List.of(), added, () -> WorkerProgress.problems(now)));
         Sections withServices = part("services", status.sections(), added, () -> withServices(now, status, added));
         Sections sections = jobs.addTo(withServices)
@@ -225,6 +237,7 @@ public final class StatusAssembler {
         List<LeadershipStatus> leaderships = known.rows();
         added.addAll(vacancies.problems(status, leaderships, PackageSection::isOfPackage, now, wording(status)));
         added.addAll(LeaderTaskProblems.of(now, status, PackageSection::isOfPackage, wording(status)));
+        added.addAll(IdleHooks.of(now, status));
         return leaderships;
     }
 

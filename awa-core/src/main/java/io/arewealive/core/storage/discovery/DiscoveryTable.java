@@ -49,6 +49,7 @@ public final class DiscoveryTable {
     private final String cluster;
     private final boolean createsTable;
     private final Uniqueness uniqueness;
+    private final Optional<SameNameClusters> others;
     private final AtomicBoolean wasPresent = new AtomicBoolean();
     private final TableLocation location = new TableLocation();
 
@@ -59,6 +60,13 @@ public final class DiscoveryTable {
 
     /** @param createsTable whether the table is created if it is missing */
     public DiscoveryTable(Connections database, String cluster, boolean createsTable) {
+        this(database, cluster, createsTable, Optional.empty());
+    }
+
+    /** @param others is updated after changes, on their connection */
+    public DiscoveryTable(
+            Connections database, String cluster, boolean createsTable, Optional<SameNameClusters> others) {
+        this.others = others;
         this.createsTable = createsTable;
         this.database = database;
         this.cluster = cluster;
@@ -108,7 +116,11 @@ public final class DiscoveryTable {
                 return new DiscoveryAnswer.Listed(true, rows);
             }
             uniqueness.requireKey(connection, changes);
-            return new DiscoveryAnswer.Listed(apply(connection, changes), list(connection));
+            var answer = new DiscoveryAnswer.Listed(apply(connection, changes), list(connection));
+            if (others.isPresent()) {
+                others.get().update(connection);
+            }
+            return answer;
         });
     }
 

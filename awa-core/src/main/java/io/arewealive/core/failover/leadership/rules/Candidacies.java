@@ -33,7 +33,8 @@ final class Candidacies {
                 candidate.hasWork(),
                 candidate.group(),
                 failures.of(candidate),
-                failures.formerOf(candidate));
+                failures.formerOf(candidate),
+                candidate.hooks());
         if (candidate.isEntered() && !written.equals(Optional.of(wanted))) {
             writing.add(candidate.name());
             entering.put(candidate.name(), wanted);

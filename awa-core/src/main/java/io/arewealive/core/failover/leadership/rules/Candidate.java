@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership.rules;
 
 import io.arewealive.node.NodeId;
+import java.util.List;
 
 /**
  * A node that competes for a leadership.
@@ -13,9 +14,34 @@ import io.arewealive.node.NodeId;
  * @param group the balancing group that the node states for the leadership; empty for none
  * @param failure how its task has recently failed on the node; empty if it has not
  * @param formerFailure a failure that no longer affects elections, but is still shown; empty if there is none
+ * @param hooks the names of the hooks that start something when the node becomes the leader. They do not affect elections
  */
 public record Candidate(
-        NodeId node, String name, int priority, boolean hasWork, String group, String failure, String formerFailure) {
+        NodeId node,
+        String name,
+        int priority,
+        boolean hasWork,
+        String group,
+        String failure,
+        String formerFailure,
+        List<String> hooks) {
+
+    /** Copies the list. */
+    public Candidate {
+        hooks = List.copyOf(hooks);
+    }
+
+    /** Creates a candidate without hooks. */
+    public Candidate(
+            NodeId node,
+            String name,
+            int priority,
+            boolean hasWork,
+            String group,
+            String failure,
+            String formerFailure) {
+        this(node, name, priority, hasWork, group, failure, formerFailure, List.of());
+    }
 
     /** Returns whether its task has recently failed on the node. */
     public boolean hasFailed() {

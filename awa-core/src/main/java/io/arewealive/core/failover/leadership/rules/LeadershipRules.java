@@ -116,6 +116,11 @@ public final class LeadershipRules {
         findCandidate(name).ifPresent(candidate -> candidate.setWork(now));
     }
 
+    /** Sets the names of the hooks that the record of this candidate lists. */
+    public void setHooks(String name, List<String> hooks) {
+        findCandidate(name).ifPresent(candidate -> candidate.setHooks(hooks));
+    }
+
     /** Sets for how long the lease is renewed while tasks stop after a resignation or withdrawal. */
     public void setStopTimeout(String name, Duration time) {
         findCandidate(name).ifPresent(candidate -> candidate.setStopTimeout(time));

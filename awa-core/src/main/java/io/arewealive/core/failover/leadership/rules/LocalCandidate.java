@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership.rules;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** What the application on this node has requested for one leadership. */
@@ -11,6 +12,7 @@ final class LocalCandidate {
     private boolean preempts;
     private String group = "";
     private boolean hasWork;
+    private List<String> hooks = List.of();
     private boolean freezes;
     private Supplier<String> stopProofDigest = () -> "";
     private long externalStopNanos;
@@ -25,6 +27,7 @@ final class LocalCandidate {
         priority = newPriority;
         preempts = preempt;
         hasWork &= isEntered;
+        hooks = isEntered ? hooks : List.of();
         isEntered = true;
     }
 
@@ -38,6 +41,10 @@ final class LocalCandidate {
 
     void setWork(boolean has) {
         hasWork = has;
+    }
+
+    void setHooks(List<String> names) {
+        hooks = names;
     }
 
     void setFreezing(boolean next) {
@@ -81,6 +88,10 @@ final class LocalCandidate {
     /** Returns whether a task or a hook on this node needs the leadership. */
     boolean hasWork() {
         return hasWork;
+    }
+
+    List<String> hooks() {
+        return hooks;
     }
 
     /** Returns whether the holder keeps the leadership without a quorum, until it is released or revoked. */

@@ -1,0 +1,69 @@
+package io.arewealive.core.alerts;
+
+import io.arewealive.core.alerts.rules.AlertKey;
+import io.arewealive.core.alerts.rules.AlertPolicy;
+import io.arewealive.core.alerts.rules.Report;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Turns the problems that a node observes into those that it shows, so that a console agrees with the alerts, whichever node it asks. */
+public final class ShownProblems {
+    private ShownProblems() {}
+
+    /** Returns the status to show; the same object if nothing differs. */
+    public static ClusterStatus of(ClusterStatus observed, RecordSnapshot records) {
+        List<Problem> problems = new ArrayList<>(observed.problems());
+        problems.replaceAll(each -> isHeld(each, observed, records) ? asInformation(each) : each);
+        if (observed.quorum() && records.hasAny(AlertRecords.NODES)) { // without a quorum they may be outdated
+            Set<List<Object>> shown = new HashSet<>();
+            problems.forEach(each -> shown.add(identity(each)));
+            ofOtherNodes(observed, records)
+                    .filter(each -> shown.add(identity(each)))
+                    .forEach(problems::add);
+        }
+        if (problems.equals(observed.problems())) {
+            return observed;
+        }
+        problems.sort(Comparator.comparing(Problem::severity).reversed());
+        return observed.with(observed.nodes(), problems);
+    }
+
+    private static boolean isHeld(Problem problem, ClusterStatus status, RecordSnapshot records) {
+        return problem.severity() != Severity.INFO
+                && AlertPolicy.of(problem.code()).hold() == AlertPolicy.Hold.QUIET_DEPLOYMENT
+                && Stream.concat(
+                                AlertRecords.log(records).openReports().stream(),
+                                AlertRecords.ofNode(records, status.viewerId()).reports().stream())
+                        .map(Report::key)
+                        .noneMatch(key -> key.equals(AlertKey.of(problem)) || key.equals(AlertKey.SUMMARY));
+    }
+
+    private static Problem asInformation(Problem problem) {
+        return new Problem(
+                problem.code(),
+                Severity.INFO,
+                problem.subject(),
+                problem.message() + " (a " + problem.severity().word() + " if this lasts)",
+                problem.remedy());
+    }
+
+    private static Stream<Problem> ofOtherNodes(ClusterStatus status, RecordSnapshot records) {
+        return status.nodes().stream()
+                .filter(node -> node.state() == NodeState.ONLINE && !node.id().equals(status.viewerId()))
+                .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
+                .map(Report::problem);
+    }
+
+    private static List<Object> identity(Problem problem) {
+        return List.of(AlertKey.of(problem), problem.severity());
+    }
+}
