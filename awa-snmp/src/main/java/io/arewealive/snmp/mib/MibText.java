@@ -37,6 +37,7 @@ public final class MibText {
 
     /** Newest first. RFC 2578, section 10: each change adds a revision, and none is removed. */
     private static final List<Map.Entry<String, String>> REVISIONS = List.of(
+            Map.entry("202612310000Z", "Adds the general notifications of alerts."),
             Map.entry("202612290000Z", "Adds the codes of problems."),
             Map.entry("202612280000Z", "The cluster, its nodes, leaderships, packages, services, changes and events."),
             Map.entry("202612220000Z", "The cluster, its nodes, leaderships, packages, services, changes and events."),
@@ -44,6 +45,10 @@ public final class MibText {
 
     /** RFC 2580, section 7: a released group or compliance statement gains no member. New objects need a new one of each. */
     private static final Set<String> LATER_GROUPS = Set.of("awaCodeGroup");
+
+    private static final List<String> ALERT_OBJECTS = List.of("awaEventAlert", "awaEventAlertCode", "awaEventRemedy");
+    private static final List<String> ALERT_NOTIFICATIONS =
+            List.of("awaAlertRaised", "awaAlertCleared", "awaAlertsReset");
 
     private final Root root;
     private final AwaMib mib;
@@ -231,7 +236,10 @@ public final class MibText {
                     "OBJECT-GROUP",
                     table.stem() + "Group",
                     "OBJECTS",
-                    table.columns().stream().map(Leaf::name).toList(),
+                    table.columns().stream()
+                            .map(Leaf::name)
+                            .filter(name -> !ALERT_OBJECTS.contains(name))
+                            .toList(),
                     table.description(),
                     table.number()));
         }
@@ -239,7 +247,10 @@ public final class MibText {
                 "NOTIFICATION-GROUP",
                 "awaNotificationGroup",
                 "NOTIFICATIONS",
-                mib.notices().stream().map(NotificationType::name).toList(),
+                mib.notices().stream()
+                        .map(NotificationType::name)
+                        .filter(name -> !ALERT_NOTIFICATIONS.contains(name))
+                        .toList(),
                 "The notifications that an agent sends.",
                 20));
         compliance(
@@ -248,6 +259,15 @@ public final class MibText {
                 groups.stream().filter(group -> !LATER_GROUPS.contains(group)).toList(),
                 1);
         compliance("awaCompliance2", "The same, with the codes of problems.", groups, 2);
+        groups.add(group("OBJECT-GROUP", "awaAlertGroup", "OBJECTS", ALERT_OBJECTS, "The alert of an event.", 21));
+        groups.add(group(
+                "NOTIFICATION-GROUP",
+                "awaAlertNotificationGroup",
+                "NOTIFICATIONS",
+                ALERT_NOTIFICATIONS,
+                "The general notifications of alerts.",
+                22));
+        compliance("awaCompliance3", "The same, with alerts.", groups, 3);
     }
 
     private void compliance(String name, String description, List<String> groups, int number) {
