@@ -1,7 +1,9 @@
+import com.zaxxer.hikari.HikariDataSource;
 import io.arewealive.Awa;
 import io.arewealive.failover.Schedule;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.Optional;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -13,10 +15,15 @@ final class Instance {
     public static void main(String[] args) throws Exception {
         var database = new PGSimpleDataSource();
         database.setUrl("jdbc:postgresql://127.0.0.1:" + args[3] + "/postgres?user=postgres");
+        var pool = new HikariDataSource();
+        pool.setDataSource(database);
+        pool.setMaximumPoolSize(1);
+        boolean isHidden = Boolean.getBoolean("hidden");
         Awa awa = Awa.builder()
                 .cluster(args[0])
                 .name(args[1])
-                .database(database)
+                .database(isHidden ? pool : database)
+                .set("awa.datasource.own-connection", Boolean.toString(!isHidden))
                 .set("awa.data", args[1])
                 .set("awa.store", "none")
                 .set("awa.node.lifetime", System.getProperty("lifetime", "ephemeral"))
@@ -41,7 +48,22 @@ final class Instance {
             awa.schedule("report", Schedule.every(MINUTE), due -> report(Path.of(args[0] + ".fails")));
         }
         System.out.println("READY");
+        if (isHidden) {
+            exhaust(pool, Path.of(args[0] + ".exhausted"));
+        }
         Thread.currentThread().join();
+    }
+
+    /** Holds the only connection while the file exists. */
+    private static void exhaust(HikariDataSource pool, Path marker) throws Exception {
+        while (!Files.exists(marker)) {
+            Thread.sleep(100);
+        }
+        Connection held = pool.getConnection();
+        while (Files.exists(marker)) {
+            Thread.sleep(100);
+        }
+        held.close();
     }
 
     private static void report(Path failureMarker) throws InterruptedException {

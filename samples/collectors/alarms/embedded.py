@@ -19,6 +19,7 @@ class Application:
     def __init__(self, name: str, number: int, database: Postgres, size: int) -> None:
         self.name, self.number, self.database = name, number, database
         self.instances: dict[str, subprocess.Popen[str]] = {}
+        self.hidden: set[str] = set()
         self.started = 0
         for _ in range(size):
             self.add()
@@ -27,6 +28,8 @@ class Application:
         self.started += 1
         name, address = f"{self.name}-{self.started}", f"127.0.{self.number}.{self.started}"
         self.instances[address] = lab.start_java(name, address, *options, "Instance", self.name, name, address, str(self.database.port))
+        if "-Dhidden=true" in options:
+            self.hidden.add(address)
         self.publish()
 
     def remove(self, index: int) -> subprocess.Popen[str]:
@@ -35,7 +38,7 @@ class Application:
         return process
 
     def publish(self) -> None:
-        lab.name(f"{self.name}.test", list(self.instances))
+        lab.name(f"{self.name}.test", [each for each in self.instances if each not in self.hidden])
         lab.write(f"targets/{self.name}.json", json.dumps([{"targets": [f"{address}:7880" for address in self.instances]}]))
 
     def reports(self) -> dict[str, list[str]]:
@@ -75,6 +78,15 @@ def outage(application: Application) -> None:
     application.expect("database-unavailable", RECOVERY, hold=60)
 
 
+def pool(application: Application) -> None:
+    """Zabbix and Nagios never ask the instance that has the problem."""
+    application.add("-Dhidden=true")
+    marker = lab.write("pool.exhausted", "")
+    application.expect("pool-exhausted", hold=60)
+    marker.unlink()
+    application.expect("pool-exhausted", RECOVERY)
+
+
 def update(application: Application) -> None:
     for _ in range(6):
         application.add()
@@ -95,7 +107,7 @@ def maintenance(application: Application) -> None:
 lab = Lab()
 shared, separate = Postgres(lab, 5439), Postgres(lab, 5440)
 zabbix = Zabbix(lab, shared)
-sizes = {crash: 3, job: 2, outage: 2, update: 3, maintenance: 2}
+sizes = {crash: 3, job: 2, outage: 2, pool: 2, update: 3, maintenance: 2}
 applications = {scenario: Application(scenario.__name__, number, separate if scenario is outage else shared, size)
                 for number, (scenario, size) in enumerate(sizes.items(), 1)}
 names = [each.name for each in applications.values()]
@@ -104,8 +116,8 @@ for each in names:
 zabbix.upgrade_and_start()
 nagios, prometheus = Nagios(lab, names), Prometheus(lab)
 wait("Zabbix has discovered everything", lambda: all(map(zabbix.is_watching, names)), 400)
-with ThreadPoolExecutor(len(applications)) as pool:
-    results = [pool.submit(scenario, application) for scenario, application in applications.items()]
+with ThreadPoolExecutor(len(applications)) as threads:
+    results = [threads.submit(scenario, application) for scenario, application in applications.items()]
 print(json.dumps({each.name: each.reports() for each in applications.values()}, indent=2, ensure_ascii=False))
 for result in results:
     result.result()

@@ -28,7 +28,7 @@ class Lab:
         subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
         subprocess.run(["mount", "--bind", self.work / "hosts", "/etc/hosts"], check=True)
         self.class_path = (f"{self.work}/classes:{ROOT}/awa-standalone/target/awa/lib/*:{ROOT}/awa-api/target/test-classes"
-                           ":/usr/share/java/postgresql.jar")
+                           ":/usr/share/java/postgresql.jar:/usr/share/java/HikariCP.jar")
         subprocess.run(["javac", "-J-XX:-UsePerfData", "-cp", self.class_path, "-d", self.work / "classes", *HERE.glob("*.java")], check=True)
 
     def write(self, name: str, text: str) -> Path:
