@@ -141,5 +141,6 @@ final class NodeAlerts implements AutoCloseable {
         isClosed = true;
         wakeUps.release();
         Threads.join(thread, CLOSE_TIMEOUT);
+        thread.interrupt(); // if it keeps failing, it would be restarted
     }
 }

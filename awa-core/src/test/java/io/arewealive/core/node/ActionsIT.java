@@ -268,7 +268,7 @@ class ActionsIT {
         assertTrue(b.status().problems().stream()
                 .anyMatch(problem -> problem.subject().equals("action " + first)
                         && problem.code() == ProblemCode.ACTION_FAILED
-                        && problem.remedy().contains("monitoring().retryAction(" + first + ")")));
+                        && problem.remedy().contains("awa action retry " + first)));
         assertEquals(
                 "there is no action 999999; it has completed or was removed. status().sections().of(Section.ACTIONS) shows all",
                 assertThrows(IllegalStateException.class, () -> b.monitoring().retryAction(999_999))

@@ -60,9 +60,11 @@ class PackageEventsIT {
                             "warning db has failed on a: its start command ended with exit code 3: no licence",
                             "critical no node runs db; last problem: its start command ended with exit code 3: no licence"),
                     packageEvents(a));
-            PackageStatus shown = a.status().sections().of(Section.PACKAGES).get(0);
+            PackageStatus shown = awaiting() // an event is published a moment before its record
+                    .until(
+                            () -> a.status().sections().of(Section.PACKAGES).get(0),
+                            each -> each.since().isPresent());
             assertEquals("db", shown.name());
-            assertTrue(shown.since().isPresent(), shown::toString);
         }
     }
 

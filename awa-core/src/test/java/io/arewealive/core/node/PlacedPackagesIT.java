@@ -84,8 +84,7 @@ class PlacedPackagesIT {
             assertEquals(Map.of("db", "c"), nodes(c), "its own node knows that it runs");
             assertTrue(
                     a.status().problems().stream()
-                            .anyMatch(problem ->
-                                    problem.remedy().contains("PackageChange.move(\"db\", node).forced(true)")),
+                            .anyMatch(problem -> problem.remedy().contains("awa package move db NODE --force")),
                     () -> a.status().problems().toString());
 
             cluster.cuts.cut(a.id()); // now no node has a quorum

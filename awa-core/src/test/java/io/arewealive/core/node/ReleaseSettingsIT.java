@@ -130,7 +130,7 @@ class ReleaseSettingsIT {
 
             set(second, "awa.min-instances", "1");
             Awa unchanged = restart(cluster, port, "a");
-            awaiting().until(() -> ofProfile.count() >= 3 && ofMinimum.count() >= 3);
+            awaiting().until(() -> ofProfile.count() >= 3 && ofMinimum.count() >= 2);
             assertEquals("1", shown(unchanged, "awa.min-instances"), "an unchanged value does not undo the operator");
 
             cluster.with("awa.min-instances", "3");

@@ -128,6 +128,7 @@ final class AlertWorld {
         }
         List<ProblemCode> codes = Stream.of(ProblemCode.values())
                 .filter(code -> AlertPolicy.of(code).source() == source && isSoonDue(code))
+                .filter(code -> !AlertPolicy.awaitsEvent(code))
                 .filter(code -> code != ProblemCode.STATUS_INCOMPLETE && code != ProblemCode.MORE_PROBLEMS)
                 .toList();
         for (int i = 0; i < count; i++) {

@@ -4,9 +4,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.WebhookServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -151,6 +154,50 @@ class RollingUpgradeIT {
         } finally {
             boxes.forEach(Box::close);
         }
+    }
+
+    @Test
+    void upgradeRaisesNoAlertButACrashUnderTheEarlierLeaderRaisesOne() throws Exception {
+        try (var chat = new WebhookServer()) {
+            for (int i = 1; i <= NODES; i++) {
+                boxes.add(new Box(home, "db-" + i));
+                earlier.start(boxes.get(i - 1), boxes.get(0));
+            }
+            awaitAllOnline();
+            Consumer<Box> withReceiver = box -> startWithReceiver(box, chat.url());
+            replace(boxes.subList(1, NODES), withReceiver);
+
+            boxes.get(2).kill9();
+            await().atMost(Box.LONGEST).until(() -> !chat.alerts().isEmpty());
+            boxes.get(2).start().awaitServing();
+            await().atMost(Box.LONGEST).until(() -> chat.alerts().size() > 1);
+
+            replace(boxes.subList(0, 1), earlier::startWith);
+            Box.Result events = earlier.awa(boxes.get(0), "events");
+            assertEquals(
+                    1,
+                    events.out()
+                            .lines()
+                            .filter(line -> line.contains("critical"))
+                            .count(),
+                    events::toString);
+            replace(boxes.subList(0, 1), withReceiver);
+            assertEquals(List.of("raised node-offline db-3", "cleared node-offline db-3"), chat.alerts());
+        } finally {
+            boxes.forEach(Box::close);
+        }
+    }
+
+    private static void startWithReceiver(Box box, String url) {
+        try {
+            Path file = Files.writeString(
+                    box.directory().resolve("awa.properties"),
+                    "awa.receivers.ops.kind=webhook\nawa.receivers.ops.url=" + url);
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        box.start().awaitServing();
     }
 
     private void replace(List<Box> some, Consumer<Box> start) throws Exception {

@@ -33,7 +33,7 @@ class AwaEndpointTest {
         assertEquals(200, endpoint.change("jobs", "report", "pause").getStatus());
         assertTrue(endpoint.list("jobs").getBody().toString().contains("state=paused"));
         assertEquals(200, endpoint.change("jobs", "report", "resume").getStatus());
-        assertEquals(400, endpoint.change("jobs", "report", "forget").getStatus(), "this instance has the job");
+        assertEquals(409, endpoint.change("jobs", "report", "forget").getStatus(), "this instance has the job");
         assertFalse(endpoint.status().toString().contains("paused"));
     }
 
@@ -53,7 +53,7 @@ class AwaEndpointTest {
     void refusesWhatDoesNotExist() {
         assertEquals(404, endpoint.list("cluster").getStatus());
         assertEquals(404, endpoint.job("nodes", "report").getStatus());
-        assertEquals(404, endpoint.change("jobs", "report", "forget").getStatus());
+        assertEquals(404, endpoint.change("jobs", "report", "delete").getStatus());
         assertEquals(409, endpoint.change("jobs", "other", "run").getStatus());
         assertEquals(4, endpoint.change("jobs", "no name", "run").getStatus() / 100);
     }

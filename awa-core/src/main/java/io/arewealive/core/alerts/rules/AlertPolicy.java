@@ -157,6 +157,14 @@ public record AlertPolicy(Source source, Hold hold) {
         };
     }
 
+    /** Returns whether the hold is two minutes longer unless the subject of such a problem has alarmed by an event of its own. */
+    public static boolean awaitsEvent(ProblemCode code) {
+        return switch (code) {
+            case NODE_OFFLINE, PACKAGE_NOT_RUNNING, SERVICE_DOWN, MACHINE_DOWN, CHECK_FAILED -> true;
+            default -> false;
+        };
+    }
+
     static boolean isFlapping(ProblemCode code) {
         return code == ProblemCode.NODE_FLAPPING || code == ProblemCode.SERVICE_FLAPPING;
     }

@@ -2,7 +2,6 @@ package io.arewealive.core.alerts.rules;
 
 import io.arewealive.event.Event;
 import io.arewealive.internal.AlertDetails;
-import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,24 +17,20 @@ public record Announcements(List<Event> events) {
     /** How much later than its event a problem may be observed. */
     private static final Duration OBSERVATION_DELAY = Duration.ofSeconds(10);
 
-    /** How much later than the hold the event of a lost node or a vacant package may come. */
-    private static final Duration MAX_WAIT = Duration.ofSeconds(7);
-
-    /** Returns the changes without the alerts that wait for an event with the same hold. */
+    /**
+     * Returns the changes without the alerts that wait for the event of their subject. Such an event comes after the same hold, or not at all
+     * while a service starts or the node that probes it restarts.
+     */
     public Changes withoutEarly(Changes changes, Observation now) {
-        Instant limit = now.time().minus(now.notifyHold()).minus(MAX_WAIT);
+        Instant limit = now.time().minus(now.notifyHold()).minus(AlertPolicy.Hold.RESTART.with(Duration.ZERO));
         return new Changes(
                 changes.cleared(),
                 changes.raised().stream()
-                        .filter(each -> !hasDelayedEvent(each.problem().code())
+                        .filter(each -> !AlertPolicy.awaitsEvent(each.problem().code())
                                 || changes.cleared().containsKey(each.key())
                                 || each.since().isBefore(limit)
                                 || ofRaise(each).isPresent())
                         .toList());
-    }
-
-    private static boolean hasDelayedEvent(ProblemCode code) {
-        return code == ProblemCode.NODE_OFFLINE || code == ProblemCode.PACKAGE_NOT_RUNNING;
     }
 
     /** Returns the type of the event that has reported the latest transition of an alert, if there is one. */

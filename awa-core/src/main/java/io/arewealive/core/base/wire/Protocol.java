@@ -67,6 +67,9 @@ public final class Protocol {
     /** From this version on, a new maintenance window of a node is independent of that of the cluster. */
     public static final int INDEPENDENT_MAINTENANCE = 17;
 
+    /** From this version on, the record of a candidate names its hooks. */
+    public static final int NAMED_HOOKS = 17;
+
     /** The version of this software. */
     public static final int VERSION = 17;
 

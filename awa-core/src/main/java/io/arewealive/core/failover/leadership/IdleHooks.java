@@ -61,7 +61,7 @@ public final class IdleHooks {
     /** The record of a node of an earlier version names no hooks, whichever it has. */
     private static boolean listsItsHooks(Candidate candidate, ClusterStatus status) {
         return findOnline(candidate.node(), status)
-                .filter(node -> node.protocol().orElse(0) >= Protocol.STALL_BURSTS)
+                .filter(node -> node.protocol().orElse(0) >= Protocol.NAMED_HOOKS)
                 .isPresent();
     }
 

@@ -154,7 +154,7 @@ class AlertEventsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"6, false, 0", "6, true, 1", "13, false, 1"})
+    @CsvSource({"6, true, 1", "124, false, 0", "126, false, 1"})
     void lostNodeWaitsForItsOwnEventForALimitedTime(int seconds, boolean isReported, int raised) {
         var changes = new Changes(Map.of(), List.of(report(ProblemCode.NODE_OFFLINE, CRITICAL, "a")));
         now = now.plusSeconds(seconds);
