@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * #deliver} when it is woken.
  *
  * <p>Each node stores the problems that only it knows. The {@link AlertWriter} merges them with its own view into the log of alerts, and publishes
- * an event for each transition. The nodes with a receiver deliver from these. All nodes measure the holds, so that a new writer continues them.
+ * an event for each transition. The nodes with a receiver deliver from these. All nodes measure the holds of what they observe, so that a new writer continues them.
  */
 public final class AlertController {
     public static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -99,6 +99,7 @@ public final class AlertController {
     /** Sends to the receivers what they lack. */
     public void deliver() {
         NodeSnapshot snapshot = context.snapshot().get();
+        direct.noteQuorum(snapshot.status());
         deliveries.step(receivers.get(), snapshot, currentRecords(snapshot));
         problems =
                 Stream.concat(store.problem().stream(), deliveries.problems()).toList();

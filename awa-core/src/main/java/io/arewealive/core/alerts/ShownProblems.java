@@ -22,7 +22,9 @@ public final class ShownProblems {
     /** Returns the status to show; the same object if nothing differs. */
     public static ClusterStatus of(ClusterStatus observed, RecordSnapshot records) {
         List<Problem> problems = new ArrayList<>(observed.problems());
-        problems.replaceAll(each -> isHeld(each, observed, records) ? asInformation(each) : each);
+        problems.replaceAll(each -> isHeld(each, observed, records)
+                ? asInformation(each, " (a " + each.severity().word() + " if this lasts)")
+                : each);
         if (observed.quorum() && records.hasAny(AlertRecords.NODES)) { // without a quorum they may be outdated
             Set<List<Object>> shown = new HashSet<>();
             problems.forEach(each -> shown.add(identity(each)));
@@ -30,11 +32,26 @@ public final class ShownProblems {
                     .filter(each -> shown.add(identity(each)))
                     .forEach(problems::add);
         }
+        if (observed.quorum()) { // otherwise they explain its loss
+            muteConsequences(problems);
+        }
         if (problems.equals(observed.problems())) {
             return observed;
         }
         problems.sort(Comparator.comparing(Problem::severity).reversed());
         return observed.with(observed.nodes(), problems);
+    }
+
+    /** A console would raise an alarm for each code. */
+    private static void muteConsequences(List<Problem> problems) {
+        List<List<Object>> causes = problems.stream()
+                .filter(each -> AlertPolicy.isCause(each.code()))
+                .map(ShownProblems::identity)
+                .toList();
+        problems.replaceAll(
+                each -> !causes.isEmpty() && !AlertPolicy.isCause(each.code()) && causes.contains(identity(each))
+                        ? asInformation(each, "")
+                        : each);
     }
 
     private static boolean isHeld(Problem problem, ClusterStatus status, RecordSnapshot records) {
@@ -47,13 +64,9 @@ public final class ShownProblems {
                         .noneMatch(key -> key.equals(AlertKey.of(problem)) || key.equals(AlertKey.SUMMARY));
     }
 
-    private static Problem asInformation(Problem problem) {
+    private static Problem asInformation(Problem problem, String suffix) {
         return new Problem(
-                problem.code(),
-                Severity.INFO,
-                problem.subject(),
-                problem.message() + " (a " + problem.severity().word() + " if this lasts)",
-                problem.remedy());
+                problem.code(), Severity.INFO, problem.subject(), problem.message() + suffix, problem.remedy());
     }
 
     private static Stream<Problem> ofOtherNodes(ClusterStatus status, RecordSnapshot records) {

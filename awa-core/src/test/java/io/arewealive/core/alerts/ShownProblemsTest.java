@@ -55,6 +55,14 @@ class ShownProblemsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, warning broken; info broken", "false, warning broken; warning broken"})
+    void exhaustedPoolExplainsTheDatabaseWhileThereIsAQuorum(boolean quorum, String expected) {
+        Problem[] problems = {warning(ProblemCode.DATABASE_UNAVAILABLE), warning(ProblemCode.POOL_EXHAUSTED)};
+
+        assertEquals(expected, shown(Statuses.cluster(List.of(viewer), true, quorum, problems)));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "ONLINE, true, false, 'warning on db-2: broken'",
         "ONLINE, true, true, warning broken",

@@ -170,7 +170,7 @@ public record AlertPolicy(Source source, Hold hold) {
     }
 
     /** Returns whether a problem explains the others with its key, so that their alert should have its code. */
-    static boolean isCause(ProblemCode code) {
+    public static boolean isCause(ProblemCode code) {
         return code == ProblemCode.POOL_EXHAUSTED;
     }
 

@@ -38,7 +38,7 @@ public final class DirectAlerts {
      *     id of their alert
      */
     public void step(ClusterStatus status, Observation now, String logEnd) {
-        hasHadQuorum |= status.quorum();
+        noteQuorum(status);
         // A node that starts waits for the others, as after a power failure.
         Duration hold = hasHadQuorum ? now.notifyHold() : AlertPolicy.Hold.RESTART.with(now.notifyHold());
         var observation = new Observation(problems(status, now.problems()), hold, now.nanos(), now.time());
@@ -49,6 +49,11 @@ public final class DirectAlerts {
         }
         log = log.with(changes, now.time(), number -> newId(logEnd, now.time(), number))
                 .pruned(0, now.time());
+    }
+
+    /** Takes a status between two steps, in which a new node may have had its quorum. */
+    public void noteQuorum(ClusterStatus status) {
+        hasHadQuorum |= status.quorum();
     }
 
     private String newId(String logEnd, Instant now, long number) {

@@ -1,12 +1,9 @@
 package io.arewealive.core.alerts.rules;
 
 import io.arewealive.event.Event;
-import io.arewealive.internal.AlertDetails;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -53,12 +50,8 @@ public record EventBacklog(List<Event> events, long epoch, AlertLog log, Filter 
 
     @Override
     public Optional<Delivery.Step> next(Position from, long allowance, Instant waitsSince, Instant now) {
-        List<Event> due = withoutSuperseded(
-                after(from).stream()
-                        .filter(filter.accepts())
-                        .filter(event -> !isLeaderEarlier || AlertEvents.isGeneral(event))
-                        .toList(),
-                now);
+        List<Event> due = new ArrayList<>(after(from));
+        due.removeIf(event -> !filter.accepts().test(event) || (isLeaderEarlier && !AlertEvents.isGeneral(event)));
         Position next = end();
         if (!continues(from)) {
             AlertEvents.afterGap(log.open(), now).stream()
@@ -80,21 +73,5 @@ public record EventBacklog(List<Event> events, long epoch, AlertLog log, Filter 
     private List<Event> after(Position from) {
         long count = Math.min(events.size(), Math.max(0, end().number() - from.number()));
         return events.subList(events.size() - (int) count, events.size());
-    }
-
-    /** Of the events that are older than the backlog, only the last word on each thing matters. */
-    private static List<Event> withoutSuperseded(List<Event> due, Instant now) {
-        Map<List<Object>, Long> latest = new HashMap<>();
-        due.forEach(event -> latest.put(topic(event), event.number()));
-        List<Event> kept = new ArrayList<>(due);
-        kept.removeIf(event -> event.time().isBefore(now.minus(AlertLog.BACKLOG))
-                && latest.getOrDefault(topic(event), 0L) != event.number());
-        return kept;
-    }
-
-    private static List<Object> topic(Event event) {
-        return AlertDetails.of(event)
-                .map(alert -> List.<Object>of(alert.id()))
-                .orElseGet(() -> List.of(event.type(), event.subject()));
     }
 }

@@ -22,13 +22,8 @@ import java.util.function.Function;
 public final class JobProblems {
     private JobProblems() {}
 
-    /**
-     * Returns all problems.
-     *
-     * @param conflicts the jobs for which nodes have different schedules, with a description
-     */
-    public static List<Problem> of(
-            JobSection jobs, RecordSnapshot records, Map<String, String> conflicts, LostJobs lost, Wording wording) {
+    /** Returns the problems that follow from the records. */
+    public static List<Problem> of(JobSection jobs, RecordSnapshot records, LostJobs lost, Wording wording) {
         List<Problem> problems = new ArrayList<>();
         for (JobStatus job : jobs.jobs()) {
             JobHealth.Failure failure = jobs.failures().get(job.name());
@@ -44,6 +39,12 @@ public final class JobProblems {
         addUnusable(problems, wording, records, JobRecords.JOBS, StoredRecord::problem);
         addUnusable(problems, wording, records, JobRecords.RUNS, StoredRecord::problem);
         addUnusable(problems, wording, records, JobRecords.RUN_LEASES, StoredRecord::problemOfLeased);
+        return problems;
+    }
+
+    /** Returns the problems of the jobs for which nodes have different schedules, given with a description. */
+    public static List<Problem> ofConflicts(Map<String, String> conflicts) {
+        List<Problem> problems = new ArrayList<>();
         conflicts.forEach(
                 (job, schedules) -> problems.add(
                         new Problem(

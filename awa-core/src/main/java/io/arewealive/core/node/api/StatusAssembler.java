@@ -1,6 +1,7 @@
 package io.arewealive.core.node.api;
 
 import io.arewealive.core.alerts.ShownProblems;
+import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.controller.MajorityClock;
@@ -9,6 +10,7 @@ import io.arewealive.core.failover.jobs.JobProblems;
 import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.jobs.JobSection;
 import io.arewealive.core.failover.jobs.LostJobs;
+import io.arewealive.core.failover.jobs.PacedJobs;
 import io.arewealive.core.failover.leadership.IdleHooks;
 import io.arewealive.core.failover.leadership.LeaderTaskProblems;
 import io.arewealive.core.failover.leadership.LeadershipView;
@@ -47,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +66,7 @@ public final class StatusAssembler {
     private final ServiceSection services;
     private final VacantLeaderships vacancies;
     private final LostJobs lostJobs;
+    private final PacedJobs pacedJobs = new PacedJobs();
     private final Supplier<Instant> wall;
     private final HeapCheck heap = HeapCheck.ofProcess();
     private final Map<String, List<Problem>> byInterface = new ConcurrentHashMap<>();
@@ -122,23 +126,42 @@ public final class StatusAssembler {
 
     /** Returns the status according to the latest snapshot. */
     public ClusterStatus status() {
-        return ShownProblems.of(observed(), records.snapshot());
-    }
-
-    /** Returns the same without the problems that only other nodes observe. */
-    public ClusterStatus observed() {
-        ClusterStatus status = snapshots.latest().status();
-        List<Problem> added = new ArrayList<>();
-        Duration age = snapshots.age();
-        if (age.compareTo(LocalState.MAX_STATUS_AGE) >= 0) {
-            added.add(outdated(status.viewer(), age));
-        }
-        return assemble(status, added);
+        return shown(snapshots.latest().status(), ofAge());
     }
 
     /** Returns the complete status for one that the loop has just provided. */
     public ClusterStatus assemble(ClusterStatus answered) {
-        return ShownProblems.of(assemble(answered, new ArrayList<>()), records.snapshot());
+        return shown(answered, new ArrayList<>());
+    }
+
+    /**
+     * Returns the status with the problems that this node observes, for one caller at a time. Jobs are the expensive part, so they are included
+     * only on the node that writes the alerts.
+     */
+    public ClusterStatus forAlerts() {
+        ClusterStatus status = snapshots.latest().status();
+        List<Problem> added = ofAge();
+        Sections sections = sections(
+                status,
+                added,
+                now -> AlertWriter.isViewer(status)
+                        ? pacedJobs.get(() -> jobs(now, status), threads.nowNanos())
+                        : PacedJobs.Result.EMPTY);
+        return with(status, added).with(sections);
+    }
+
+    private List<Problem> ofAge() {
+        List<Problem> problems = new ArrayList<>();
+        Duration age = snapshots.age();
+        if (age.compareTo(LocalState.MAX_STATUS_AGE) >= 0) {
+            problems.add(outdated(snapshots.latest().status().viewer(), age));
+        }
+        return problems;
+    }
+
+    private ClusterStatus shown(ClusterStatus status, List<Problem> added) {
+        Sections sections = sections(status, added, now -> jobs(now, status));
+        return ShownProblems.of(assemble(status, added, sections), records.snapshot());
     }
 
     private static Problem outdated(String viewer, Duration age) {
@@ -161,8 +184,9 @@ public final class StatusAssembler {
                         + ", or increase the heap at the next start of " + viewer);
     }
 
-    @SuppressWarnings("ReferenceEquality") // identity is sufficient, and comparing two statuses is slow
-    private ClusterStatus assemble(ClusterStatus status, List<Problem> added) {
+    /** Returns the sections of the status, and adds their problems. */
+    private Sections sections(
+            ClusterStatus status, List<Problem> added, Function<RecordSnapshot, PacedJobs.Result> jobSource) {
         byInterface.values().forEach(added::addAll);
         Wording wording = wording(status);
         heap.refusal(snapshots.latest().settings(), wording)
@@ -173,16 +197,23 @@ public final class StatusAssembler {
         List<LeadershipStatus> leaderships =
                 part("leaderships", List.of(), added, () -> leaderships(now, status, added));
         List<DriverStatus> driverStatuses = part("hooks", List.of(), added, () -> drivers(added));
-        JobSection jobs = part("schedules", JobSection.EMPTY, added, () -> jobs(now, status, added));
+        PacedJobs.Result jobs = part("schedules", PacedJobs.Result.EMPTY, added, () -> jobSource.apply(now));
+        added.addAll(jobs.problems());
+        added.addAll(JobProblems.ofConflicts(scheduleConflicts.get()));
         List<PackageStatus> packages =
                 part("packages", List.of(), added, () -> packages(now, leaderships, status, added));
         added.addAll(part("locks", List.of(), added, () -> OrphanedLocks.of(now, status, wording)));
         added.addAll(part("workers", List.of(), added, () -> WorkerProgress.problems(now)));
         Sections withServices = part("services", status.sections(), added, () -> withServices(now, status, added));
-        Sections sections = jobs.addTo(withServices)
+        return jobs.section()
+                .addTo(withServices)
                 .with(Section.LEADERSHIPS, leaderships)
                 .with(Section.DRIVERS, driverStatuses)
                 .with(Section.PACKAGES, packages);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // identity is sufficient, and comparing two statuses is slow
+    private ClusterStatus assemble(ClusterStatus status, List<Problem> added, Sections sections) {
         if (added.isEmpty() && sections.equals(status.sections())) {
             return status;
         }
@@ -247,14 +278,13 @@ public final class StatusAssembler {
         return driverStatuses;
     }
 
-    private JobSection jobs(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
+    private PacedJobs.Result jobs(RecordSnapshot now, ClusterStatus status) {
         JobSection jobs = JobRecords.existIn(now)
                 ? JobSection.of(
                         JobEntries.snapshot(now, status, status.quorum()),
                         wall.get().plusMillis(MajorityClock.offsetMillis(status)))
                 : JobSection.EMPTY;
-        added.addAll(JobProblems.of(jobs, now, scheduleConflicts.get(), lostJobs, wording(status)));
-        return jobs;
+        return new PacedJobs.Result(jobs, JobProblems.of(jobs, now, lostJobs, wording(status)));
     }
 
     private List<PackageStatus> packages(

@@ -9,7 +9,6 @@ import io.arewealive.event.EventType;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,15 +79,6 @@ class EventBacklogTest {
         position = backlog().initial();
 
         assertEquals(List.of(List.of("b2")), deliver());
-    }
-
-    @Test
-    void ofAnOldBacklogOnlyTheLastWordOnEachThingIsSent() {
-        publish("a", "b", "a", "c");
-        now = now.plus(Duration.ofMinutes(16));
-        publish("c", "c");
-
-        assertEquals(List.of(List.of("b2", "a3", "c5", "c6")), deliver());
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** The real rules of alerts, applied to the problems of jobs. */
 final class JobAlerts {
@@ -29,7 +28,7 @@ final class JobAlerts {
             tracker.cannotTell();
             return;
         }
-        List<Problem> problems = JobProblems.of(jobs, records, Map.of(), new LostJobs(List::of), Wording.COMMANDS);
+        List<Problem> problems = JobProblems.of(jobs, records, new LostJobs(List::of), Wording.COMMANDS);
         var observation = new Observation(problems, Duration.ofSeconds(5), now.toEpochMilli() * 1_000_000, now);
         long last = log.last();
         log = log.with(tracker.step(observation, List.of(), log.openReports()), now);

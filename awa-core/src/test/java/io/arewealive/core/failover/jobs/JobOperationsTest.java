@@ -262,10 +262,6 @@ class JobOperationsTest {
 
     private List<Problem> problems() {
         return JobProblems.of(
-                cluster.shown(),
-                RecordSnapshot.of(cluster.store),
-                Map.of(),
-                new LostJobs(() -> events),
-                Wording.COMMANDS);
+                cluster.shown(), RecordSnapshot.of(cluster.store), new LostJobs(() -> events), Wording.COMMANDS);
     }
 }
