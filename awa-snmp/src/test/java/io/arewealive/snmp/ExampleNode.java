@@ -89,7 +89,7 @@ final class ExampleNode extends FakeContext {
         return this;
     }
 
-    /** Stands in for the delivery of a node: passes on the events of both streams, and repeats what has failed. */
+    /** Replaces the delivery of a node: passes on the events of both streams, and repeats what has failed. */
     @Override
     public Registration deliverTo(String receiverName, EventReceiver receiver) {
         var isOpen = new AtomicBoolean(true);

@@ -63,7 +63,7 @@ public record Announcements(List<Event> events) {
         return Optional.empty();
     }
 
-    /** Whoever was alarmed by the general event waits for the general end. */
+    /** An alert that was raised by the general event is also cleared by it. */
     private Optional<Event> ofEnd(Alert alert) {
         boolean isRaisedSpecifically = false;
         Optional<Event> last = Optional.empty();

@@ -17,6 +17,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The problems of services and machines whose state looks normal although they fail. */
 final class UnreliableStates {
@@ -28,16 +30,11 @@ final class UnreliableStates {
     /** The failures of these are too short for a console that polls. */
     static List<Problem> flapping(
             Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {
-        return records.entrySet().stream()
-                .filter(each -> status.quorum() && each.getValue().flapping())
-                .filter(each -> AlertSuppression.findCause(
-                                each.getKey(), each.getValue().info().host(), page, status, now)
-                        .isEmpty())
-                .limit(ServiceProblems.MAX_PROBLEMS)
-                .map(each -> new Problem(
+        return unexplained(records, ServiceRecord::flapping, page, status, now)
+                .map(key -> new Problem(
                         ProblemCode.SERVICE_FLAPPING,
                         Severity.WARNING,
-                        subject(each.getKey()),
+                        subject(key),
                         "it is flapping: it fails and recovers again and again",
                         "see its events and its own log; this problem ends when it has been stable for ten minutes"))
                 .toList();
@@ -46,21 +43,32 @@ final class UnreliableStates {
     /** A machine is usually stopped on purpose, and then it mutes its services. */
     static List<Problem> stoppedUnexpectedly(
             Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {
+        Predicate<ServiceRecord> isStopped =
+                record -> record.hasStoppedUnexpectedly() && record.code() == StateCode.STOPPED;
+        return unexplained(records, isStopped, page, status, now)
+                .map(key -> new Problem(
+                        ProblemCode.MACHINE_DOWN,
+                        Severity.WARNING,
+                        subject(key),
+                        "it has stopped without a request",
+                        "start it, or request its stop; if a schedule stops it, name it in awa.heartbeat.may-stop"))
+                .toList();
+    }
+
+    /** Returns the keys of the selected records for which no cause is known; none without a quorum. */
+    private static Stream<String> unexplained(
+            Map<String, ServiceRecord> records,
+            Predicate<ServiceRecord> selected,
+            RegistrySnapshot page,
+            ClusterStatus status,
+            Instant now) {
         return records.entrySet().stream()
-                .filter(each -> status.quorum()
-                        && each.getValue().hasStoppedUnexpectedly()
-                        && each.getValue().code() == StateCode.STOPPED)
+                .filter(each -> status.quorum() && selected.test(each.getValue()))
                 .filter(each -> AlertSuppression.findCause(
                                 each.getKey(), each.getValue().info().host(), page, status, now)
                         .isEmpty())
                 .limit(ServiceProblems.MAX_PROBLEMS)
-                .map(each -> new Problem(
-                        ProblemCode.MACHINE_DOWN,
-                        Severity.WARNING,
-                        subject(each.getKey()),
-                        "it has stopped without a request",
-                        "start it, or request its stop; if a schedule stops it, name it in awa.heartbeat.may-stop"))
-                .toList();
+                .map(Map.Entry::getKey);
     }
 
     /** On several hosts, one loopback address stands for several programs, of which only one is probed. */
