@@ -17,6 +17,7 @@ module io.arewealive.api {
     exports io.arewealive.history;
     exports io.arewealive.internal to
             io.arewealive.core,
+            io.arewealive.http,
             io.arewealive.snmp,
             io.arewealive.test;
     exports io.arewealive.kv;

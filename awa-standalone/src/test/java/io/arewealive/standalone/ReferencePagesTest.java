@@ -2,7 +2,7 @@ package io.arewealive.standalone;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.alerts.rules.AlertPolicy;
+import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.KeySpec;
@@ -19,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,15 +91,17 @@ class ReferencePagesTest {
 
     @Test
     void holdsAgreeWithPolicy() throws IOException {
-        Map<AlertPolicy, String> codes = Stream.of(ProblemCode.values())
-                .sorted(Comparator.comparing(ProblemCode::word))
+        Map<String, String> codes = Stream.of(ProblemCode.values())
+                .sorted(Comparator.comparing(
+                                (ProblemCode code) -> AlertPolicy.of(code).hold())
+                        .thenComparing(code -> AlertPolicy.of(code).source())
+                        .thenComparing(ProblemCode::word))
                 .collect(Collectors.groupingBy(
-                        AlertPolicy::of,
-                        () -> new TreeMap<>(
-                                Comparator.comparing(AlertPolicy::hold).thenComparing(AlertPolicy::source)),
+                        code -> describe(AlertPolicy.of(code)),
+                        LinkedHashMap::new,
                         Collectors.mapping(code -> "`" + code.word() + "`", Collectors.joining(", "))));
-        var text = new StringBuilder("\n| hold | known to | codes |\n|---|---|---|\n");
-        codes.forEach((policy, words) -> text.append("| " + describe(policy) + " | " + words + " |\n"));
+        var text = new StringBuilder("\n| hold | known to | muted by | codes |\n|---|---|---|---|\n");
+        codes.forEach((policy, words) -> text.append("| " + policy + " | " + words + " |\n"));
 
         assertGenerated("alerts.md", text.toString());
     }
@@ -109,15 +110,22 @@ class ReferencePagesTest {
         String source = switch (policy.source()) {
             case CLUSTER -> "all nodes";
             case NODE -> "one node";
-            case NODE_UNMUTED -> "one node; never muted";
             case DIRECT -> "a node that can store nothing";
         };
+        String mute = switch (policy.mute()) {
+            case NODE -> "node";
+            case PACKAGE -> "package";
+            case CAUSE -> "cause";
+            case NEVER -> "nothing";
+        };
+        String rest = " | " + source + " | " + mute;
         return switch (policy.hold()) {
-            case NEVER -> "no alert | ";
-            case NONE -> "none | " + source;
-            case QUIET_DEPLOYMENT -> "15 minutes; information until then | " + source;
-            case SHORT -> "`awa.notify.hold` | " + source;
-            default -> policy.hold().with(Duration.ZERO).toMinutes() + " minutes | " + source;
+            case NEVER -> "no alert | | ";
+            case NONE -> "none" + rest;
+            case QUIET_DEPLOYMENT -> "15 minutes; information until then" + rest;
+            case SHORT -> "`awa.notify.hold`" + rest;
+            case ANNOUNCED -> "`awa.notify.hold`; 2 minutes more without an event" + rest;
+            case RESTART, DEPLOYMENT -> policy.hold().with(Duration.ZERO).toMinutes() + " minutes" + rest;
         };
     }
 

@@ -2,7 +2,6 @@ package io.arewealive.core.alerts;
 
 import static io.arewealive.core.alerts.AlertRecords.NODES;
 
-import io.arewealive.core.alerts.rules.AlertPolicy;
 import io.arewealive.core.alerts.rules.AlertTracker;
 import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.alerts.rules.Announcements;
@@ -15,6 +14,7 @@ import io.arewealive.core.alerts.rules.Report;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.event.Event;
@@ -142,23 +142,29 @@ public final class AlertController {
         List<Report> held = status.nodes().stream()
                 .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
                 .toList();
-        Changes changes = ofCluster.step(now, held, AlertRecords.log(records).openReports());
+        // The events are read last, so that they are no older than the problems.
+        var earlier = new Announcements(context.snapshot().get().clusterEvents());
+        var packages = new PackageAlarms(records, status, now);
+        Changes changes = ofCluster.step(
+                now,
+                held,
+                AlertRecords.log(records).openReports(),
+                each -> earlier.contain(each) || packages.announces(each));
         if (AlertWriter.isViewer(status)) {
-            write(records, status, changes, now);
+            write(records, status, earlier, changes, now);
         } else if (isLeaving) {
             List<Report> own = changes.raised().stream()
                     .filter(each -> each.node().equals(Optional.of(status.viewer()))
                             && !changes.cleared().containsKey(each.key()))
                     .toList();
             if (!own.isEmpty()) {
-                write(records, status, new Changes(Map.of(), own), now);
+                write(records, status, earlier, new Changes(Map.of(), own), now);
             }
         }
     }
 
-    /** The events are read last, so that they are no older than the problems. */
-    private void write(RecordSnapshot records, ClusterStatus status, Changes changes, Observation now) {
-        var earlier = new Announcements(context.snapshot().get().clusterEvents());
+    private void write(
+            RecordSnapshot records, ClusterStatus status, Announcements earlier, Changes changes, Observation now) {
         store.write(AlertRecords.HEAD.key(""), writes.next(records, status, earlier, changes, now));
     }
 }

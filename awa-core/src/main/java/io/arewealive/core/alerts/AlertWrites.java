@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -32,14 +33,19 @@ final class AlertWrites {
 
     Change next(RecordSnapshot records, ClusterStatus status, Announcements earlier, Changes due, Observation now) {
         AlertLog log = AlertRecords.log(records);
-        Changes changes = earlier.withoutEarly(due, now).limitedTo(Command.MAX_EVENTS);
+        Changes changes = due.limitedTo(Command.MAX_EVENTS);
         AlertLog changed = log.with(changes, now.time());
+        Map<String, Change> ofPackages = new PackageAlarms(records, status, now).of(changed.open());
         List<ClusterEventDraft> events = changed.after(log.last()).stream()
-                .map(each -> AlertEvents.of(each, earlier, status.jobs()))
+                .map(each -> Optional.ofNullable(ofPackages.get(each.id()))
+                        .map(change ->
+                                AlertEvents.specific(each, change.events().get(0)))
+                        .orElseGet(() -> AlertEvents.of(each, earlier, status.jobs())))
                 .toList();
         // Delivered alerts are deleted with the next transitions, which saves a write.
         AlertLog next = changed.pruned(changes.isEmpty() ? 0 : delivered(records), now.time());
         List<KvWrite> writes = new ArrayList<>(next.equals(log) ? List.of() : AlertRecords.writes(records, log, next));
+        ofPackages.values().forEach(change -> writes.addAll(change.writes()));
         deleteUnusedPositions(records, status, now.nanos(), writes);
         Set<String> nodes =
                 status.nodes().stream().map(node -> node.id().toString()).collect(Collectors.toSet());

@@ -1,8 +1,9 @@
 package io.arewealive.core.alerts;
 
 import io.arewealive.core.alerts.rules.AlertKey;
-import io.arewealive.core.alerts.rules.AlertPolicy;
 import io.arewealive.core.alerts.rules.Report;
+import io.arewealive.core.problems.AlertPolicy;
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -22,9 +23,7 @@ public final class ShownProblems {
     /** Returns the status to show; the same object if nothing differs. */
     public static ClusterStatus of(ClusterStatus observed, RecordSnapshot records) {
         List<Problem> problems = new ArrayList<>(observed.problems());
-        problems.replaceAll(each -> isHeld(each, observed, records)
-                ? asInformation(each, " (a " + each.severity().word() + " if this lasts)")
-                : each);
+        problems.replaceAll(each -> isHeld(each, observed, records) ? asHeld(each) : each);
         if (observed.quorum() && records.hasAny(AlertRecords.NODES)) { // without a quorum they may be outdated
             Set<List<Object>> shown = new HashSet<>();
             problems.forEach(each -> shown.add(identity(each)));
@@ -50,7 +49,7 @@ public final class ShownProblems {
                 .toList();
         problems.replaceAll(
                 each -> !causes.isEmpty() && !AlertPolicy.isCause(each.code()) && causes.contains(identity(each))
-                        ? asInformation(each, "")
+                        ? Mutes.asInformation(each)
                         : each);
     }
 
@@ -64,7 +63,8 @@ public final class ShownProblems {
                         .noneMatch(key -> key.equals(AlertKey.of(problem)) || key.equals(AlertKey.SUMMARY));
     }
 
-    private static Problem asInformation(Problem problem, String suffix) {
+    private static Problem asHeld(Problem problem) {
+        String suffix = " (a " + problem.severity().word() + " if this lasts)";
         return new Problem(
                 problem.code(), Severity.INFO, problem.subject(), problem.message() + suffix, problem.remedy());
     }

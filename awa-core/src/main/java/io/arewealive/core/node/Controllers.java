@@ -8,7 +8,6 @@ import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.NodeFailover;
 import io.arewealive.core.failover.hook.ScriptDriver;
 import io.arewealive.core.failover.packages.PackageController;
-import io.arewealive.core.failover.packages.UnservedPackages;
 import io.arewealive.core.fleet.check.CheckService;
 import io.arewealive.core.fleet.check.ScheduledChecks;
 import io.arewealive.core.fleet.execution.ActionExecutor;
@@ -52,7 +51,6 @@ final class Controllers {
     private final CoreMonitoring.Registries monitoring;
     private final ServiceMonitor services;
     private final ActionExecutor executor;
-    private final UnservedPackages unservedPackages;
     private final CheckService checks;
     private volatile Optional<PackageController> packages = Optional.empty();
 
@@ -83,7 +81,6 @@ final class Controllers {
         this.exec = resources.exec();
         this.failover = closing.add(new NodeFailover(threads, context, resources.leases(), resources.startup()));
         config.setting("awa.jobs.max-running").map(Integer::valueOf).ifPresent(failover.jobs()::limitRuns);
-        this.unservedPackages = new UnservedPackages(context);
         CheckSettings allowed = CheckSettings.of(config);
         var probeTypes = new ProbeTypes();
         var probeContext = new ProbeContext(
@@ -183,7 +180,6 @@ final class Controllers {
     /** Notifies the components of a new snapshot. Called from the loop only; returns immediately. */
     void snapshotChanged() {
         isolated("the update of leaderships", failover::snapshotChanged);
-        isolated("the search for unserved packages", unservedPackages::update);
         isolated("the update of services", services::snapshotChanged);
         isolated("the update of actions", executor::snapshotChanged);
         isolated("the update of checks", checks::snapshotChanged);

@@ -18,6 +18,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.status.Problem;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Random;
@@ -55,9 +56,19 @@ record CoreRules(String root) {
                     "network",
                     "security",
                     "consensus",
+                    "problems",
                     "remedy",
                     "base"),
-            new Layer("alerts", "controller", "records", "settings", "senders", "consensus", "base"),
+            new Layer(
+                    "alerts",
+                    "failover",
+                    "problems",
+                    "controller",
+                    "records",
+                    "settings",
+                    "senders",
+                    "consensus",
+                    "base"),
             new Layer(
                     "fleet",
                     "failover",
@@ -67,6 +78,7 @@ record CoreRules(String root) {
                     "settings",
                     "security",
                     "consensus",
+                    "problems",
                     "remedy",
                     "base"),
             new Layer(
@@ -78,6 +90,7 @@ record CoreRules(String root) {
                     "settings",
                     "senders",
                     "consensus",
+                    "problems",
                     "remedy",
                     "base"),
             new Layer("controller", "records", "process", "consensus", "base"),
@@ -89,7 +102,8 @@ record CoreRules(String root) {
             new Layer("storage", "consensus", "remedy", "base"),
             new Layer("network", "security", "consensus", "base"),
             new Layer("security", "base"),
-            new Layer("consensus", "remedy", "base"),
+            new Layer("consensus", "problems", "remedy", "base"),
+            new Layer("problems"),
             new Layer("remedy"),
             new Layer("base"));
 
@@ -118,6 +132,7 @@ record CoreRules(String root) {
             "failover.lease.rules",
             "fleet.action",
             "fleet.service",
+            "problems",
             "remedy",
             "base.wire");
 
@@ -203,8 +218,8 @@ record CoreRules(String root) {
     }
 
     /**
-     * Other code reports what is wrong now. The exceptions are the events that the state of the cluster and the changes of packages publish
-     * themselves.
+     * Other code reports what is wrong now. The exceptions are the events of nodes, which the replicated state publishes
+     * itself.
      */
     ArchRule onlyAlertsUseTheHold() {
         return noClasses()
@@ -212,10 +227,36 @@ record CoreRules(String root) {
                 .resideOutsideOfPackage(root + ".alerts..")
                 .and(describe(
                         "publish no event of their own after the hold",
-                        (JavaClass type) -> !Set.of("AlertTimers", "LogNotices", "UnservedPackages")
+                        (JavaClass type) -> !Set.of("AlertTimers", "LogNotices")
                                 .contains(outermost(type).getSimpleName())))
                 .should()
                 .callMethod(ReplicatedSettings.class, "notifyHold")
+                .allowEmptyShould(true);
+    }
+
+    /** Muting is left to {@code problems.Mutes}. For the classes that are named here, maintenance is part of what they report. */
+    ArchRule producersOfProblemsDoNotMute() {
+        Set<String> exempt = Set.of(
+                "DirectAlerts", // which node reports a lost quorum
+                "FenceDevices", // which devices are tested
+                "InstanceProblems", // which instances count
+                "LeaseLosses", // whether a loss was planned when it happened
+                "MaintenanceNotices",
+                "PackageProblems", // the notices of packages
+                "StatusProblems", // whether other nodes are expected
+                "VacantLeaderships"); // which candidates can be elected
+        return noClasses()
+                .that()
+                .resideOutsideOfPackage(root + ".problems..")
+                .and(describe(
+                        "report problems",
+                        (JavaClass type) -> !exempt.contains(outermost(type).getSimpleName())
+                                && type.getConstructorCallsFromSelf().stream()
+                                        .anyMatch(call -> call.getTargetOwner().isEquivalentTo(Problem.class))))
+                .should()
+                .accessTargetWhere(describe(
+                        "asks for maintenance",
+                        access -> access.getName().matches("maintenance|maintenanceAt|isInMaintenance")))
                 .allowEmptyShould(true);
     }
 
@@ -322,6 +363,7 @@ record CoreRules(String root) {
                         everyPackageHasLayer(),
                         packagesHaveNoCycles(),
                         onlyAlertsUseTheHold(),
+                        producersOfProblemsDoNotMute(),
                         onlyAlertsAndChangesOfStateAreEvents(),
                         onlyNetworkUsesJGroups(),
                         onlyDatabaseUsesJpa(),

@@ -72,6 +72,7 @@ class CoreRulesTest {
     @Test
     void detectsAlarmOutsideAlerts() {
         assertEquals(Set.of("runtime.Alarms"), offenders(rules.onlyAlertsUseTheHold()));
+        assertEquals(Set.of("runtime.Alarms"), offenders(rules.producersOfProblemsDoNotMute()));
         assertEquals(Set.of("runtime.Alarms"), offenders(rules.onlyAlertsAndChangesOfStateAreEvents()));
     }
 

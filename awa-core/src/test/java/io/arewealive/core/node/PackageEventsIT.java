@@ -14,6 +14,7 @@ import io.arewealive.event.EventType;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.kv.KvValue;
 import io.arewealive.status.Section;
+import io.arewealive.status.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +61,13 @@ class PackageEventsIT {
                             "warning db has failed on a: its start command ended with exit code 3: no licence",
                             "critical no node runs db; last problem: its start command ended with exit code 3: no licence"),
                     packageEvents(a));
+            assertEquals(
+                    List.of("awa.package package-not-running"),
+                    a.events().since(EventStream.CLUSTER, 0, 1_000).stream()
+                            .filter(event -> event.severity() == Severity.CRITICAL)
+                            .map(event ->
+                                    event.type().id() + " " + event.details().get("alert_code"))
+                            .toList());
             PackageStatus shown = awaiting() // an event is published a moment before its record
                     .until(
                             () -> a.status().sections().of(Section.PACKAGES).get(0),

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertKey;
-import io.arewealive.core.alerts.rules.AlertPolicy;
 import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.core.problems.AlertPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

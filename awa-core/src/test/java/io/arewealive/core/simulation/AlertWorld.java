@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertKey;
 import io.arewealive.core.alerts.rules.AlertLog;
-import io.arewealive.core.alerts.rules.AlertPolicy;
 import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.raft.RaftRole;
+import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.event.Event;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -128,7 +128,7 @@ final class AlertWorld {
         }
         List<ProblemCode> codes = Stream.of(ProblemCode.values())
                 .filter(code -> AlertPolicy.of(code).source() == source && isSoonDue(code))
-                .filter(code -> !AlertPolicy.awaitsEvent(code))
+                .filter(code -> AlertPolicy.of(code).hold() != AlertPolicy.Hold.ANNOUNCED)
                 .filter(code -> code != ProblemCode.STATUS_INCOMPLETE && code != ProblemCode.MORE_PROBLEMS)
                 .toList();
         for (int i = 0; i < count; i++) {
@@ -138,7 +138,7 @@ final class AlertWorld {
     }
 
     private static boolean isSoonDue(ProblemCode code) {
-        return AlertPolicy.of(code).hold().compareTo(AlertPolicy.Hold.SHORT) <= 0;
+        return AlertPolicy.of(code).hold().compareTo(AlertPolicy.Hold.ANNOUNCED) <= 0;
     }
 
     private <T> T anyOf(List<T> values) {

@@ -1,6 +1,8 @@
 package io.arewealive.core.alerts.rules;
 
 import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.problems.AlertPolicy;
+import io.arewealive.core.problems.Topic;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
@@ -37,9 +39,19 @@ public final class AlertEvents {
         Problem problem = alert.report().problem();
         return SubjectKind.JOB
                 .nameIn(problem.subject())
-                .filter(any -> Topic.of(problem) == Topic.JOB && announcedBy.isEmpty())
+                .filter(any -> AlertPolicy.of(problem.code()).topic() == Topic.JOB && announcedBy.isEmpty())
                 .map(job -> alert.isOpen() ? jobFailed(alert, job) : jobRecovered(alert, job, jobs))
                 .orElseGet(() -> general(alert, announcedBy));
+    }
+
+    /** Returns an event of the subject as the one of the latest transition of its alert. */
+    public static ClusterEventDraft specific(Alert alert, ClusterEventDraft event) {
+        return new ClusterEventDraft(
+                event.type(),
+                event.severity(),
+                event.subject(),
+                event.message(),
+                details(alert, Optional.empty()).with(event.details()));
     }
 
     private static ClusterEventDraft jobFailed(Alert alert, String job) {
@@ -106,7 +118,9 @@ public final class AlertEvents {
 
     /** Returns whether an event is the general one of a transition. */
     static boolean isGeneral(Event event) {
-        return AlertDetails.of(event).isPresent() && !event.details().containsKey(JOB);
+        return AlertDetails.of(event).isPresent()
+                && event.type() != EventType.PACKAGE
+                && !event.details().containsKey(JOB);
     }
 
     /** Returns an event without a number for an alert that is in no cluster event: a direct one, or one that is sent again. */

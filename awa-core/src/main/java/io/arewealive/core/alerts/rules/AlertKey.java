@@ -22,7 +22,8 @@ public record AlertKey(ProblemCode code, String subject) {
                 new AlertKey(ProblemCode.NODE_OFFLINE, subject);
             case JOB_LOST, JOB_OVERDUE, JOB_HANGING, JOB_PAUSED, JOB_UNREGISTERED ->
                 new AlertKey(ProblemCode.JOB_FAILED, subject);
-            case PACKAGE_NODE_LOST, PACKAGE_BLOCKED -> new AlertKey(ProblemCode.PACKAGE_NOT_RUNNING, subject);
+            case PACKAGE_NODE_LOST, PACKAGE_BLOCKED, PACKAGE_FAILED ->
+                new AlertKey(ProblemCode.PACKAGE_NOT_RUNNING, subject);
             // The tie-breaker usually is the database, and neither can be used while the pool is exhausted.
             case DATABASE_UNAVAILABLE, DATABASE_BEHIND, POOL_EXHAUSTED, TIE_BREAKER_UNAVAILABLE ->
                 new AlertKey(ProblemCode.DATABASE_UNAVAILABLE, "");

@@ -2,6 +2,7 @@ package io.arewealive.core.alerts.rules;
 
 import static io.arewealive.core.alerts.rules.AlertKey.SUMMARY;
 
+import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
 public final class AlertTracker {
     /** How long a problem must be absent before its alert is cleared. This also bridges the gap between two codes of one failure. */
     public static final Duration SETTLE = Duration.ofSeconds(5);
+
+    /** The event of a subject comes after the same hold, or not at all while a service starts or the node that probes it restarts. */
+    private static final Duration UNANNOUNCED = AlertPolicy.Hold.RESTART.with(Duration.ZERO);
 
     private static final Comparator<Report> MOST_SEVERE_FIRST = Comparator.comparing(Report::severity)
             .thenComparing(each -> AlertPolicy.isCause(each.problem().code()))
@@ -69,8 +73,9 @@ public final class AlertTracker {
      *
      * @param held what has outlasted its hold on the node that reports it
      * @param open the open alerts
+     * @param isAnnounced whether the subject of a problem has alarmed by an event of its own
      */
-    public Changes step(Observation now, List<Report> held, List<Report> open) {
+    public Changes step(Observation now, List<Report> held, List<Report> open, Predicate<Report> isAnnounced) {
         startNanos = OptionalLong.of(startNanos.orElse(now.nanos()));
         observesSinceNanos = OptionalLong.of(observesSinceNanos.orElse(now.nanos()));
         List<Problem> own = now.problems().stream()
@@ -78,7 +83,7 @@ public final class AlertTracker {
                 .toList();
         Map<AlertKey, Report> openByKey = byKey(open.stream());
         Map<AlertKey, Report> due = byKey(Stream.concat(
-                outlasted(now, own, openByKey).stream(),
+                outlasted(now, own, openByKey, isAnnounced).stream(),
                 held.stream().filter(each -> each.severity() != Severity.INFO)));
         Map<AlertKey, Problem> reported = new HashMap<>();
         Stream.concat(own.stream(), held.stream().map(Report::problem))
@@ -123,7 +128,8 @@ public final class AlertTracker {
     }
 
     /** An open warning becomes critical only when that severity has outlasted the hold, too. */
-    private List<Report> outlasted(Observation now, List<Problem> problems, Map<AlertKey, Report> open) {
+    private List<Report> outlasted(
+            Observation now, List<Problem> problems, Map<AlertKey, Report> open, Predicate<Report> isAnnounced) {
         Map<Level, Start> next = new HashMap<>();
         List<Report> due = new ArrayList<>();
         Set<String> flapping = problems.stream()
@@ -131,18 +137,23 @@ public final class AlertTracker {
                 .map(Problem::subject)
                 .collect(Collectors.toSet());
         for (Problem problem : problems) {
-            AlertPolicy.Hold hold = flapping.contains(problem.subject())
-                    ? AlertPolicy.holdWhileFlapping(problem.code())
-                    : AlertPolicy.of(problem.code()).hold();
+            AlertPolicy.Hold hold = AlertPolicy.of(problem.code()).hold();
             if (problem.severity() == Severity.INFO || hold == AlertPolicy.Hold.NEVER) {
                 continue;
             }
             AlertKey key = AlertKey.of(problem);
             Start first = carryOver(new Level(key, Severity.WARNING), now, next);
             Start ofSeverity = carryOver(new Level(key, problem.severity()), now, next);
-            long lastedNanos = now.nanos() - (open.containsKey(key) ? ofSeverity : first).nanos();
-            if (lastedNanos >= hold.with(now.notifyHold()).toNanos()) {
-                due.add(Report.of(problem, first.time()));
+            Duration lasted = Duration.ofNanos(now.nanos() - (open.containsKey(key) ? ofSeverity : first).nanos());
+            Duration beyondHold = lasted.minus(hold.with(now.notifyHold()));
+            Report report = Report.of(problem, first.time());
+            boolean isDue = !beyondHold.isNegative()
+                    && (hold != AlertPolicy.Hold.ANNOUNCED
+                            || beyondHold.compareTo(UNANNOUNCED) >= 0
+                            || (!flapping.contains(problem.subject())
+                                    && (open.containsKey(key) || isAnnounced.test(report))));
+            if (isDue) {
+                due.add(report);
             }
         }
         lasting = next;

@@ -1,5 +1,7 @@
 package io.arewealive.core.alerts.rules;
 
+import io.arewealive.core.problems.AlertPolicy;
+import io.arewealive.core.problems.Topic;
 import io.arewealive.event.Event;
 import io.arewealive.internal.AlertDetails;
 import java.time.Duration;
@@ -17,25 +19,14 @@ public record Announcements(List<Event> events) {
     /** How much later than its event a problem may be observed. */
     private static final Duration OBSERVATION_DELAY = Duration.ofSeconds(10);
 
-    /**
-     * Returns the changes without the alerts that wait for the event of their subject. Such an event comes after the same hold, or not at all
-     * while a service starts or the node that probes it restarts.
-     */
-    public Changes withoutEarly(Changes changes, Observation now) {
-        Instant limit = now.time().minus(now.notifyHold()).minus(AlertPolicy.Hold.RESTART.with(Duration.ZERO));
-        return new Changes(
-                changes.cleared(),
-                changes.raised().stream()
-                        .filter(each -> !AlertPolicy.awaitsEvent(each.problem().code())
-                                || changes.cleared().containsKey(each.key())
-                                || each.since().isBefore(limit)
-                                || ofRaise(each).isPresent())
-                        .toList());
+    /** Returns whether an event has alarmed for a problem. */
+    public boolean contain(Report report) {
+        return ofRaise(report).isPresent();
     }
 
     /** Returns the type of the event that has reported the latest transition of an alert, if there is one. */
     Optional<String> of(Alert alert) {
-        if (Topic.of(alert.report().problem()) == Topic.LOCAL) {
+        if (AlertPolicy.of(alert.report().problem().code()).topic() == Topic.LOCAL) {
             return Optional.of(AlertDetails.LOCAL);
         }
         return (alert.isOpen() ? ofRaise(alert.report()) : ofEnd(alert))
@@ -76,14 +67,14 @@ public record Announcements(List<Event> events) {
                 last = Optional.empty();
             }
         }
-        Topic topic = Topic.of(alert.report().problem());
+        Topic topic = AlertPolicy.of(alert.report().problem().code()).topic();
         return isRaisedSpecifically
                 ? last.filter(event -> topic.reportsEnd(event, alert.report().severity()))
                 : Optional.empty();
     }
 
     private List<Event> about(Report report) {
-        Topic topic = Topic.of(report.problem());
+        Topic topic = AlertPolicy.of(report.problem().code()).topic();
         String subject = report.problem().subject();
         return topic == Topic.NONE
                 ? List.of()

@@ -1,5 +1,6 @@
 package io.arewealive.core.alerts.rules;
 
+import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -42,7 +43,7 @@ public final class DirectAlerts {
         // A node that starts waits for the others, as after a power failure.
         Duration hold = hasHadQuorum ? now.notifyHold() : AlertPolicy.Hold.RESTART.with(now.notifyHold());
         var observation = new Observation(problems(status, now.problems()), hold, now.nanos(), now.time());
-        Changes changes = tracker.step(observation, List.of(), log.openReports());
+        Changes changes = tracker.step(observation, List.of(), log.openReports(), any -> true);
         if (!changes.raised().isEmpty()) {
             onlineAtRaise.clear();
             online(status).forEach(node -> onlineAtRaise.add(node.id()));

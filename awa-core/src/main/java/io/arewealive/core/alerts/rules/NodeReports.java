@@ -1,7 +1,7 @@
 package io.arewealive.core.alerts.rules;
 
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.status.NodeStatus;
-import io.arewealive.status.Severity;
 import java.util.List;
 
 /**
@@ -24,8 +24,7 @@ public record NodeReports(List<String> receivers, List<Report> reports) {
     }
 
     private static Report from(NodeStatus node, Report report) {
-        boolean isMuted = node.maintenance().isPresent()
-                && AlertPolicy.of(report.problem().code()).source() != AlertPolicy.Source.NODE_UNMUTED;
-        return report.on(node.name(), isMuted ? Severity.INFO : report.severity());
+        return report.on(
+                node.name(), Mutes.of(node).apply(report.problem(), node.name()).severity());
     }
 }

@@ -1,5 +1,6 @@
 package io.arewealive.core.alerts.rules;
 
+import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -40,7 +41,11 @@ public final class OwnAlerts {
         }
         List<Problem> problems = Stream.concat(now.problems().stream(), unstored.values().stream())
                 .toList();
-        return tracker.step(new Observation(problems, now.notifyHold(), now.nanos(), now.time()), List.of(), stored)
+        return tracker.step(
+                        new Observation(problems, now.notifyHold(), now.nanos(), now.time()),
+                        List.of(),
+                        stored,
+                        any -> true)
                 .applyTo(stored);
     }
 }

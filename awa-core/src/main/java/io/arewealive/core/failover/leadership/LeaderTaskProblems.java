@@ -102,7 +102,7 @@ public final class LeaderTaskProblems {
         String others = tasks.size() == 1 ? "" : " and " + (tasks.size() - 1) + " more";
         return new Problem(
                 ProblemCode.LEADER_TASK_FAILED,
-                node.maintenance().isPresent() ? Severity.INFO : Severity.WARNING,
+                Severity.WARNING,
                 node.name(),
                 (tasks.values().stream().anyMatch(Candidate::hasFailed)
                                 ? "it is offered fewer leaderships, because "

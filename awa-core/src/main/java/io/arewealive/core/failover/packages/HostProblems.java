@@ -4,8 +4,8 @@ import io.arewealive.core.failover.packages.host.ControlFile;
 import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.internal.SubjectKind;
-import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -20,25 +20,19 @@ final class HostProblems {
     private HostProblems() {}
 
     static Stream<Problem> of(PackageView view) {
-        if (view.isInMaintenance()) {
-            return Stream.empty();
-        }
         List<Presence> known =
                 view.presences().filter(each -> !view.isLost(each.node())).toList();
         return Stream.concat(
                 known.stream()
                         .filter(each -> view.desired().run() && each.lacksLink())
-                        .map(each -> linkDown(view, each)),
+                        .map(each -> Mutes.of(view.status()).apply(linkDown(view, each), view.nameOf(each))),
                 differences(view, known).stream());
     }
 
     private static Problem linkDown(PackageView view, Presence presence) {
-        boolean isInMaintenance =
-                view.row(presence.node()).flatMap(NodeStatus::maintenance).isPresent();
-        Severity usual = presence.mayRun() ? Severity.CRITICAL : Severity.WARNING;
         return new Problem(
                 ProblemCode.PACKAGE_LINK_DOWN,
-                isInMaintenance ? Severity.INFO : usual,
+                presence.mayRun() ? Severity.CRITICAL : Severity.WARNING,
                 SubjectKind.PACKAGE.of(view.name()),
                 view.definition().describeLinkLoss() + " on " + view.nameOf(presence)
                         + (presence.mayRun() ? ", where it runs, so clients may not reach it" : ""),

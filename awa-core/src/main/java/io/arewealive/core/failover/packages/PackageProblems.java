@@ -6,6 +6,7 @@ import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.PresenceRecords;
 import io.arewealive.core.failover.packages.rules.PackageMachine;
 import io.arewealive.core.failover.packages.rules.PackageSection;
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;
@@ -91,14 +92,13 @@ public final class PackageProblems {
     }
 
     static Problem unusable(String name, String node, String why, ClusterStatus status) {
-        boolean isInMaintenance = status.nodes().stream()
-                .anyMatch(row -> row.name().equals(node) && row.maintenance().isPresent());
-        return new Problem(
+        var problem = new Problem(
                 ProblemCode.PACKAGE_UNUSABLE,
-                isInMaintenance ? Severity.INFO : Severity.WARNING,
+                Severity.WARNING,
                 SubjectKind.PACKAGE.of(name),
                 node + " does not start it: " + why,
                 "remove the cause on " + node + ", which tries again every few seconds");
+        return Mutes.of(status).apply(problem, node);
     }
 
     static Problem fenceRejected(String name, String why) {
@@ -129,13 +129,11 @@ public final class PackageProblems {
                 : problem;
     }
 
-    /** Returns whether the records overrule the warning of crashes, which the loop derives from events alone. */
-    public static boolean isSuperseded(Problem problem, RecordSnapshot records, ClusterStatus status) {
+    /** Returns whether a problem is the warning of crashes for a deleted package. The loop derives that from events alone. */
+    public static boolean isOfDeletedPackage(Problem problem, RecordSnapshot records) {
         return problem.code() == ProblemCode.PACKAGE_FAILED
                 && PackageRecords.names(records).stream()
-                        .filter(name -> problem.subject().equals(SubjectKind.PACKAGE.of(name)))
-                        .map(name -> new PackageView(name, records, status, status.takenAt()))
-                        .allMatch(PackageView::isInMaintenance);
+                        .noneMatch(name -> problem.subject().equals(SubjectKind.PACKAGE.of(name)));
     }
 
     /** Reminds operators that the last {@code awa package move} still applies. */

@@ -23,6 +23,7 @@ import io.arewealive.core.fleet.handler.WorkerProgress;
 import io.arewealive.core.fleet.registry.ServiceProblems;
 import io.arewealive.core.fleet.registry.ServiceSection;
 import io.arewealive.core.fleet.registry.UnreadableRecords;
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.remedy.Remedies;
@@ -306,9 +307,9 @@ public final class StatusAssembler {
         List<Problem> problems = new ArrayList<>(status.problems());
         RecordSnapshot now = records.snapshot();
         problems.replaceAll(each -> PackageProblems.explainFenced(each, now, status));
-        problems.removeIf(each -> PackageProblems.isSuperseded(each, now, status));
+        problems.removeIf(each -> PackageProblems.isOfDeletedPackage(each, now));
         problems.addAll(added);
-
+        problems.replaceAll(Mutes.of(status.viewer(), status.nodes(), problems)::apply);
         problems.sort(Comparator.comparing(Problem::severity).reversed());
         return status.with(status.nodes(), problems);
     }

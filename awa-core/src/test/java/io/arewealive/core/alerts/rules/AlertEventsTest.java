@@ -153,23 +153,6 @@ class AlertEventsTest {
         assertEquals(by, announcer(clear(offline)));
     }
 
-    @ParameterizedTest
-    @CsvSource({"6, true, 1", "124, false, 0", "126, false, 1"})
-    void lostNodeWaitsForItsOwnEventForALimitedTime(int seconds, boolean isReported, int raised) {
-        var changes = new Changes(Map.of(), List.of(report(ProblemCode.NODE_OFFLINE, CRITICAL, "a")));
-        now = now.plusSeconds(seconds);
-        publish(EventType.NODE_STATUS, isReported ? CRITICAL : INFO, "a", Map.of());
-
-        var observation = new Observation(List.of(), Duration.ofSeconds(5), 0, now);
-
-        assertEquals(
-                raised,
-                new Announcements(events)
-                        .withoutEarly(changes, observation)
-                        .raised()
-                        .size());
-    }
-
     @Test
     void problemOfOneNodeHasThatNodeAsItsSubject() {
         Event event = raise(

@@ -5,6 +5,7 @@ import static io.arewealive.status.Severity.INFO;
 import static io.arewealive.status.Severity.WARNING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.show.Words;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -24,6 +25,7 @@ class AlertTrackerTest {
     private AlertTracker tracker = new AlertTracker(any -> true, 3, Duration.ZERO);
     private List<Report> open = List.of();
     private List<Report> held = List.of();
+    private boolean isAnnounced = true;
     private long second;
 
     /** Reports these problems once in each of so many seconds, and returns the transitions. */
@@ -31,7 +33,7 @@ class AlertTrackerTest {
         List<String> transitions = new ArrayList<>();
         for (long end = second + seconds; second < end; second++) {
             var now = new Observation(List.of(problems), HOLD, second * 1_000_000_000, Instant.ofEpochSecond(second));
-            Changes changes = tracker.step(now, held, open);
+            Changes changes = tracker.step(now, held, open, any -> isAnnounced);
             changes.cleared().forEach((key, why) -> transitions.add(Words.of(why) + " " + key.subject()));
             changes.raised()
                     .forEach(each -> transitions.add(
@@ -68,6 +70,25 @@ class AlertTrackerTest {
 
         assertEquals(List.of("warning a"), run(100, flapping, down));
         assertEquals(List.of("critical a"), run(30, flapping, down));
+    }
+
+    @Test
+    void lostNodeWaitsForItsOwnEventForALimitedTime() {
+        Problem offline = problem(ProblemCode.NODE_OFFLINE, CRITICAL, "a");
+        isAnnounced = false;
+
+        assertEquals(List.of(), run(125, offline));
+        assertEquals(List.of("critical a"), run(1, offline));
+    }
+
+    @Test
+    void packageWhoseStartsKeepFailingIsOneAlert() {
+        Problem waiting = problem(ProblemCode.PACKAGE_NOT_RUNNING, CRITICAL, "package db");
+        Problem starting = problem(ProblemCode.PACKAGE_FAILED, WARNING, "package db");
+
+        assertEquals(List.of("critical package db"), run(60, waiting));
+        assertEquals(List.of(), run(30, starting));
+        assertEquals(List.of(), run(60, waiting));
     }
 
     @Test

@@ -31,7 +31,7 @@ final class JobAlerts {
         List<Problem> problems = JobProblems.of(jobs, records, new LostJobs(List::of), Wording.COMMANDS);
         var observation = new Observation(problems, Duration.ofSeconds(5), now.toEpochMilli() * 1_000_000, now);
         long last = log.last();
-        log = log.with(tracker.step(observation, List.of(), log.openReports()), now);
+        log = log.with(tracker.step(observation, List.of(), log.openReports(), any -> true), now);
         log.after(last).stream()
                 .map(alert -> AlertEvents.of(alert, new Announcements(List.of()), jobs.jobs()))
                 .forEach(event -> states.add(

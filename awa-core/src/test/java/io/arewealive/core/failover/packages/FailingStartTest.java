@@ -11,7 +11,6 @@ import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -105,17 +104,12 @@ class FailingStartTest {
     }
 
     @Test
-    void warningOfCrashesNeedsAPackageThatIsNotInMaintenance() {
+    void warningOfCrashesEndsWithItsPackage() {
         var crashes = new Problem(
                 ProblemCode.PACKAGE_FAILED, Severity.WARNING, "package db", "it has crashed", "see its log");
-        BooleanSupplier isSuperseded = () -> PackageProblems.isSuperseded(
-                crashes, cluster.records(), cluster.view().status());
-        assertTrue(isSuperseded.getAsBoolean());
+        assertTrue(PackageProblems.isOfDeletedPackage(crashes, cluster.records()));
 
         cluster.define(Map.of());
-        assertFalse(isSuperseded.getAsBoolean());
-
-        cluster.beginMaintenance(60);
-        assertTrue(isSuperseded.getAsBoolean());
+        assertFalse(PackageProblems.isOfDeletedPackage(crashes, cluster.records()));
     }
 }

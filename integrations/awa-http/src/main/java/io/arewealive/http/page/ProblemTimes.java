@@ -1,5 +1,6 @@
 package io.arewealive.http.page;
 
+import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
@@ -22,17 +23,19 @@ final class ProblemTimes {
                 .filter(node -> node.state() != NodeState.ONLINE)
                 .forEach(node -> bySubject.put(node.name(), node.since()));
         status.failedRuns()
-                .forEach(job ->
-                        bySubject.put("schedule " + job.name(), job.ended().orElse(job.began())));
+                .forEach(job -> bySubject.put(
+                        SubjectKind.JOB.of(job.name()), job.ended().orElse(job.began())));
         var sections = status.sections();
         sections.of(Section.PACKAGES)
-                .forEach(each -> each.since().ifPresent(since -> bySubject.put("package " + each.name(), since)));
-        sections.of(Section.SERVICES).forEach(each -> bySubject.put("service " + each.name(), each.since()));
-        sections.of(Section.INSTANCES).forEach(each -> bySubject.put("instance " + each.name(), each.since()));
-        sections.of(Section.CHECKS)
-                .forEach(each -> bySubject.put("check " + each.name() + " on " + each.node(), each.since()));
+                .forEach(each ->
+                        each.since().ifPresent(since -> bySubject.put(SubjectKind.PACKAGE.of(each.name()), since)));
+        sections.of(Section.SERVICES).forEach(each -> bySubject.put(SubjectKind.SERVICE.of(each.name()), each.since()));
+        sections.of(Section.INSTANCES)
+                .forEach(each -> bySubject.put(SubjectKind.MACHINE.of(each.name()), each.since()));
+        sections.of(Section.CHECKS).forEach(each -> bySubject.put(SubjectKind.ofCheck(each.subject()), each.since()));
         sections.of(Section.DRIVERS).forEach(each -> bySubject.put("driver " + each.name(), each.since()));
-        sections.of(Section.ACTIONS).forEach(each -> bySubject.put("action " + each.id(), each.since()));
+        sections.of(Section.ACTIONS)
+                .forEach(each -> bySubject.put(SubjectKind.ACTION.of(Long.toString(each.id())), each.since()));
     }
 
     /** Returns the time; empty if the status does not contain it. */

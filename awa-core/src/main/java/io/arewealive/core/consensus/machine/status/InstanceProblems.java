@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.state.Turnover;
+import io.arewealive.core.problems.Repetitions;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.internal.LossDismissal;
 import io.arewealive.node.ChangeHash;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
 /** Reports missing instances, which the node table does not show. Called from the node's loop only. */
 final class InstanceProblems {
     private static final String SUBJECT = "instances";
-    private static final int MIN_CRASHES = 3;
     private static final int MAX_NAMED = 5;
 
     private final MachineContext context;
@@ -44,10 +44,9 @@ final class InstanceProblems {
         update();
         Instant now = Instant.ofEpochMilli(context.wallMillis());
         lost.unreplaced(now).forEach(each -> found.add(unreplaced(each)));
-        List<Turnover> crashes = lost.crashes(now);
-        if (crashes.size() >= MIN_CRASHES) {
-            found.add(crashing(crashes));
-        }
+        lost.lastCrash()
+                .filter(any -> lost.crashes().areTooMany(now))
+                .ifPresent(last -> found.add(crashing(lost.crashes(), last)));
         int minimum = context.state().replicatedSettings().minInstances();
         long running = nodes.stream().filter(InstanceProblems::isRunning).count();
         if (running < minimum && context.raft().quorum()) {
@@ -88,14 +87,14 @@ final class InstanceProblems {
                 "see its log, and start another instance; " + endOfWarning());
     }
 
-    private Problem crashing(List<Turnover> crashes) {
-        Turnover last = crashes.get(crashes.size() - 1);
+    private Problem crashing(Repetitions crashes, Turnover last) {
         return new Problem(
                 ProblemCode.INSTANCES_CRASHING,
                 Severity.WARNING,
                 SUBJECT,
-                "they have ended without leaving " + crashes.size() + " times since " + timeOf(crashes.get(0))
-                        + ", most recently " + last.name() + ": " + last.reason(),
+                "they have ended without leaving " + crashes.count() + " times since "
+                        + crashes.first().truncatedTo(ChronoUnit.SECONDS) + ", most recently " + last.name() + ": "
+                        + last.reason(),
                 "see their logs and memory limits, and close AWA when an instance stops; " + endOfWarning());
     }
 

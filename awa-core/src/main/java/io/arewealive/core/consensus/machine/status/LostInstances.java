@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.state.Turnover;
+import io.arewealive.core.problems.Repetitions;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +41,8 @@ final class LostInstances {
     private final List<Turnover> spare = new ArrayList<>();
     private final Deque<Turnover> stopped = new ArrayDeque<>();
     private final Deque<Turnover> lost = new ArrayDeque<>();
-    private final Deque<Turnover> crashes = new ArrayDeque<>();
+    private Repetitions crashes = Repetitions.NONE;
+    private Optional<Turnover> lastCrash = Optional.empty();
 
     /** @param dismissed the number of the event up to which a loss counts as a clean stop */
     LostInstances(List<Turnover> history, long dismissed) {
@@ -61,9 +63,13 @@ final class LostInstances {
         return lost.stream().filter(each -> isRecent(each, now)).toList();
     }
 
-    /** Returns the current series of crashes, oldest first, with one of those that happened together. It ends when there has been none for {@link #SHOWN}. */
-    List<Turnover> crashes(Instant now) {
-        return isCrashing(now) ? List.copyOf(crashes) : List.of();
+    /** Returns the latest series of crashes. Those that happened together count once. */
+    Repetitions crashes() {
+        return crashes;
+    }
+
+    Optional<Turnover> lastCrash() {
+        return lastCrash;
     }
 
     /** Returns the names of the instances that have gone without a replacement, the latest first. */
@@ -72,10 +78,6 @@ final class LostInstances {
                 .sorted(Comparator.comparingLong(Turnover::event).reversed())
                 .map(Turnover::name)
                 .toList();
-    }
-
-    private boolean isCrashing(Instant now) {
-        return !crashes.isEmpty() && isRecent(crashes.getLast(), now);
     }
 
     private void arrive(Turnover arrival) {
@@ -114,13 +116,9 @@ final class LostInstances {
                 && replacement
                         .filter(each -> each.time().isBefore(departure.time()))
                         .isPresent();
-        if (!isDeployment) {
-            if (!isCrashing(departure.time())) {
-                crashes.clear();
-            }
-            if (crashes.isEmpty() || !areTogether(crashes.getLast().time(), departure.time())) {
-                crashes.add(departure);
-            }
+        if (!isDeployment && !(crashes.count() > 0 && areTogether(crashes.last(), departure.time()))) {
+            crashes = crashes.with(departure.time());
+            lastCrash = Optional.of(departure);
         }
     }
 

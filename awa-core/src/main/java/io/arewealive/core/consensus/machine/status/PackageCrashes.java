@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.state.EventLog;
+import io.arewealive.core.problems.Repetitions;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
 import io.arewealive.internal.SubjectKind;
@@ -8,7 +9,6 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +17,11 @@ import java.util.TreeMap;
 
 /** Reports packages that fail again and again, although they run whenever a console polls. Called from the node's loop only. */
 final class PackageCrashes {
-    private static final int MIN_CRASHES = 3;
     private static final Set<String> FAILED = Set.of("failing", "failed");
     private static final Set<String> RUNNING = Set.of("running", "degraded");
 
     /** When each package that runs now has failed after a successful start. */
-    private final Map<String, List<Instant>> crashes = new TreeMap<>();
+    private final Map<String, Repetitions> crashes = new TreeMap<>();
 
     private long evaluatedEvent;
 
@@ -31,16 +30,14 @@ final class PackageCrashes {
             evaluate(events.after(0));
             evaluatedEvent = events.lastNumber();
         }
-        crashes.forEach((name, times) -> {
-            long count = times.stream()
-                    .filter(now.minus(LostInstances.SHOWN)::isBefore)
-                    .count();
-            if (count >= MIN_CRASHES) {
+        crashes.forEach((name, series) -> {
+            if (series.areTooMany(now)) {
                 found.add(new Problem(
                         ProblemCode.PACKAGE_FAILED,
                         Severity.WARNING,
                         SubjectKind.PACKAGE.of(name),
-                        "it has crashed " + count + " times within " + LostInstances.SHOWN.toMinutes() + " minutes",
+                        "it has crashed " + series.count() + " times, each within " + Repetitions.GAP.toMinutes()
+                                + " minutes of the previous one",
                         "see its events and its log; this warning ends when it runs steadily"));
             }
         });
@@ -55,8 +52,10 @@ final class PackageCrashes {
                 String state = event.details().getOrDefault("state", former);
                 states.put(event.subject(), state);
                 if (RUNNING.contains(former) && FAILED.contains(state)) {
-                    crashes.computeIfAbsent(event.subject(), name -> new ArrayList<>())
-                            .add(event.time());
+                    crashes.put(
+                            event.subject(),
+                            crashes.getOrDefault(event.subject(), Repetitions.NONE)
+                                    .with(event.time()));
                 }
             }
         }

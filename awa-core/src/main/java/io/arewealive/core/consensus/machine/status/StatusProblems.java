@@ -17,10 +17,9 @@ import io.arewealive.core.consensus.state.Flapping;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.core.remedy.Remedies;
-import io.arewealive.core.remedy.Remedy;
 import io.arewealive.core.remedy.StartRemedies;
-import io.arewealive.maintenance.MaintenanceWindow;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.status.NodeState;
@@ -36,9 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Finds the problems to show in the status, each with a remedy. Called from the node's loop only. */
 public final class StatusProblems {
@@ -108,9 +105,10 @@ public final class StatusProblems {
         instanceProblems.addTo(found, nodes);
         packageCrashes.addTo(found, context.state().events(), Instant.ofEpochMilli(context.wallMillis()));
         addSettingProblems(found);
-        List<Problem> all = inMaintenance(found, nodes);
-        all.sort(Comparator.comparing(Problem::severity).reversed());
-        return all;
+        new MaintenanceNotices(context).addTo(found, nodes);
+        found.replaceAll(Mutes.of(context.nameOf(context.self()), nodes, found)::apply);
+        found.sort(Comparator.comparing(Problem::severity).reversed());
+        return found;
     }
 
     private void addLocalProblems(List<Problem> found) {
@@ -289,56 +287,6 @@ public final class StatusProblems {
         boolean claimed =
                 context.state().table().find(peer.id()).filter(Node::claimed).isPresent();
         return claimed && peer.state() != NodeState.LEFT;
-    }
-
-    /** Reduces the problems of nodes in maintenance to information, and adds a notice for each maintenance window. */
-    private List<Problem> inMaintenance(List<Problem> found, List<NodeStatus> nodes) {
-        Optional<MaintenanceWindow> clusterWindow =
-                context.state().failureDecisions().maintenances().ofCluster(context.wallMillis());
-        Set<String> maintained = nodes.stream()
-                .filter(node -> node.maintenance().isPresent())
-                .map(NodeStatus::name)
-                .collect(Collectors.toSet());
-        List<Problem> all = new ArrayList<>();
-        for (Problem problem : found) {
-            all.add(
-                    clusterWindow.isPresent() || maintained.contains(problem.subject())
-                            ? new Problem(
-                                    problem.code(),
-                                    Severity.INFO,
-                                    problem.subject(),
-                                    problem.message(),
-                                    problem.remedy())
-                            : problem);
-        }
-        clusterWindow.ifPresent(window -> all.add(
-                maintenanceNotice("cluster", "the whole cluster is ", window, Remedies.endClusterMaintenance())));
-        for (NodeStatus node : nodes) {
-            node.maintenance()
-                    .filter(window -> !window.wholeCluster())
-                    .ifPresent(window -> all.add(maintenanceNotice(
-                            node.name(),
-                            "",
-                            window,
-                            clusterWindow.isPresent()
-                                            && !context.state()
-                                                    .failureDecisions()
-                                                    .maintenances()
-                                                    .isIndependent(node.id())
-                                    ? Remedies.endClusterMaintenance()
-                                    : Remedies.endMaintenance(node.name()))));
-        }
-        return all;
-    }
-
-    private Problem maintenanceNotice(String subject, String who, MaintenanceWindow window, Remedy end) {
-        String why = window.reason().isEmpty() ? "" : ": " + window.reason();
-        return new Problem(
-                ProblemCode.MAINTENANCE,
-                Severity.INFO,
-                subject,
-                who + "in maintenance until " + window.until() + ", by " + window.author() + why,
-                "it ends automatically, or with: " + context.name(end));
     }
 
     private void addFlappingProblem(NodeStatus node, List<Problem> found) {

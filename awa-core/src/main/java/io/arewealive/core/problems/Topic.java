@@ -1,13 +1,12 @@
-package io.arewealive.core.alerts.rules;
+package io.arewealive.core.problems;
 
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
 import io.arewealive.internal.SubjectKind;
-import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 
 /** The things that have events of their own beside those of alerts. Such an event may already have reported a problem, or its end. */
-enum Topic {
+public enum Topic {
     NODE,
     /** Only a node of an earlier version publishes alarms for jobs. */
     JOB,
@@ -19,25 +18,8 @@ enum Topic {
     LOCAL,
     NONE;
 
-    static Topic of(Problem problem) {
-        return switch (problem.code()) {
-            case NODE_OFFLINE, NODE_FLAPPING, INSTANCE_LOST -> NODE;
-            case JOB_FAILED, JOB_LOST, JOB_OVERDUE, JOB_HANGING, JOB_UNREGISTERED -> JOB;
-            case PACKAGE_NOT_RUNNING,
-                    PACKAGE_FAILED,
-                    PACKAGE_NOT_STOPPED,
-                    PACKAGE_BLOCKED,
-                    PACKAGE_RUNS_TWICE,
-                    PACKAGE_LINK_DOWN -> PACKAGE;
-            case SERVICE_DOWN, SERVICE_FLAPPING, MACHINE_DOWN, CHECK_FAILED -> SERVICE;
-            case ACTION_FAILED -> ACTION;
-            case LOG_NOT_WRITABLE, STORE_FAILED, NOT_ADMITTED -> LOCAL;
-            default -> NONE;
-        };
-    }
-
     /** Returns whether an event is about the subject of a problem. */
-    boolean isAbout(Event event, String subject) {
+    public boolean isAbout(Event event, String subject) {
         String name = event.subject();
         return switch (this) {
             case NODE -> event.type() == EventType.NODE_STATUS && name.equals(subject);
@@ -62,7 +44,7 @@ enum Topic {
     }
 
     /** Returns whether an event about the subject tells consoles that its alarm with this severity is over, or is replaced. */
-    boolean reportsEnd(Event event, Severity alarm) {
+    public boolean reportsEnd(Event event, Severity alarm) {
         return switch (this) {
             case NODE -> event.severity() != alarm;
             case JOB -> event.details().containsKey("over");

@@ -1,0 +1,54 @@
+package io.arewealive.core.alerts;
+
+import io.arewealive.core.alerts.rules.Alert;
+import io.arewealive.core.alerts.rules.AlertKey;
+import io.arewealive.core.alerts.rules.Observation;
+import io.arewealive.core.alerts.rules.Report;
+import io.arewealive.core.failover.packages.UnservedPackages;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.internal.SubjectKind;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Connects the alerts of packages that no node runs with the records and events of these packages. */
+record PackageAlarms(RecordSnapshot records, ClusterStatus status, Observation now) {
+
+    /** A new package may wait this long for its preferred node. */
+    private static final Duration NEW_PACKAGE_DELAY = Duration.ofSeconds(5);
+
+    /** Returns whether the alert of a problem would be raised with an event of its package. */
+    boolean announces(Report report) {
+        return change(report).isPresent();
+    }
+
+    /** Returns what the packages of these open alerts still have to record, by the id of the alert. */
+    Map<String, Change> of(List<Alert> open) {
+        Map<String, Change> changes = new LinkedHashMap<>();
+        open.forEach(alert -> change(alert.report()).ifPresent(change -> changes.put(alert.id(), change)));
+        return changes;
+    }
+
+    private Optional<Change> change(Report report) {
+        boolean isUnserved = report.key().code() == ProblemCode.PACKAGE_NOT_RUNNING
+                && report.severity() == Severity.CRITICAL
+                && now.problems().stream()
+                        .anyMatch(each -> each.severity() == Severity.CRITICAL
+                                && AlertKey.of(each).equals(report.key()));
+        if (!isUnserved) {
+            return Optional.empty();
+        }
+        boolean isRecent =
+                report.since().plus(now.notifyHold()).plus(NEW_PACKAGE_DELAY).isAfter(now.time());
+        return SubjectKind.PACKAGE
+                .nameIn(report.problem().subject())
+                .filter(name -> !isRecent || UnservedPackages.hasReport(name, records))
+                .flatMap(name -> UnservedPackages.record(name, records, status, report.since()));
+    }
+}

@@ -1,0 +1,198 @@
+package io.arewealive.core.problems;
+
+import io.arewealive.status.ProblemCode;
+import java.time.Duration;
+
+/**
+ * How the problems of one code become alerts.
+ *
+ * @param source who knows these problems
+ * @param hold how long one must last
+ * @param mute what reduces one to information
+ * @param topic which other events may have reported one
+ */
+public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
+
+    /** Who knows a problem. */
+    public enum Source {
+        /** All nodes. The view of the Raft leader counts. */
+        CLUSTER,
+        /** Only the node that has it, which stores it for the Raft leader. */
+        NODE,
+        /** A node that can store nothing, and therefore notifies its receivers itself. */
+        DIRECT
+    }
+
+    /** How long a problem must last; at least {@code awa.notify.hold}, if it has a hold. */
+    public enum Hold {
+        /** The problem is a confirmed fact, which matters however soon it ends. */
+        NONE(Duration.ZERO),
+        SHORT(Duration.ZERO),
+        /** The same if the subject has alarmed by an event of its own and does not flap. Otherwise it may be starting: two minutes more. */
+        ANNOUNCED(Duration.ZERO),
+        /** Longer than the election, the retry or the restart that usually ends such a problem. */
+        RESTART(Duration.ofMinutes(2)),
+        /** Longer than a deployment, in which the nodes differ. */
+        DEPLOYMENT(Duration.ofMinutes(15)),
+        /** The same, and the status shows the problem as information until then, so that no console alarms either. */
+        QUIET_DEPLOYMENT(Duration.ofMinutes(15)),
+        /** The problem raises no alert: it is information, a passing state, or the consequence of another one. It keeps an open alert open. */
+        NEVER(Duration.ZERO);
+
+        private final Duration minimum;
+
+        Hold(Duration minimum) {
+            this.minimum = minimum;
+        }
+
+        /** Returns the hold in a cluster with this {@code awa.notify.hold}. */
+        public Duration with(Duration notifyHold) {
+            return this == NONE || minimum.compareTo(notifyHold) > 0 ? minimum : notifyHold;
+        }
+    }
+
+    /** What mutes a problem. {@link Mutes} applies this. */
+    public enum Mute {
+        /** The maintenance of the cluster, or of the node that has the problem. */
+        NODE,
+        /** The maintenance of the package; for a problem on one of its hosts, also that of the node. */
+        PACKAGE,
+        /** A known cause, which the status of the service, machine or check shows. Maintenance is one. */
+        CAUSE,
+        NEVER
+    }
+
+    /** Returns the policy of a code. */
+    public static AlertPolicy of(ProblemCode code) {
+        return switch (code) {
+            case NODE_FLAPPING, INSTANCE_LOST -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, Topic.NODE);
+            case NODE_OFFLINE -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NODE, Topic.NODE);
+            case JOB_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.NONE, Mute.NEVER, Topic.JOB);
+            case JOB_LOST, JOB_OVERDUE, JOB_HANGING ->
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, Topic.JOB);
+            case JOB_UNREGISTERED -> new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, Topic.JOB);
+            case PACKAGE_NOT_STOPPED, PACKAGE_BLOCKED, PACKAGE_RUNS_TWICE ->
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, Topic.PACKAGE);
+            case PACKAGE_FAILED, PACKAGE_LINK_DOWN ->
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.PACKAGE, Topic.PACKAGE);
+            case PACKAGE_NOT_RUNNING -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NEVER, Topic.PACKAGE);
+            case SERVICE_FLAPPING -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, Topic.SERVICE);
+            case SERVICE_DOWN, MACHINE_DOWN, CHECK_FAILED ->
+                new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.CAUSE, Topic.SERVICE);
+            case ACTION_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, Topic.ACTION);
+            case LOG_NOT_WRITABLE -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, Topic.LOCAL);
+            case RECORD_UNREADABLE, LEADER_TASK_NOT_STOPPED, MORE_PROBLEMS, SEVERAL_MASTERS ->
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, Topic.NONE);
+            case INSTANCES_CRASHING, TABLE_DIFFERS, LEADER_TASK_FAILED ->
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, Topic.NONE);
+            case LEADERSHIP_VACANT, PACKAGE_UNCONFIRMED, HANDLER_FAILED ->
+                new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, Topic.NONE);
+            case TOO_FEW_INSTANCES, NODE_BEHIND, CLOCK_OFFSET, DETECTION_SLOWED, SERVICES_UNREACHABLE ->
+                new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NODE, Topic.NONE);
+            case SERVICE_SETTINGS_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NEVER, Topic.NONE);
+            case HEAP_TOO_SMALL, INSECURE -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NODE, Topic.NONE);
+            case PACKAGE_FILES_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.PACKAGE, Topic.NONE);
+            case HOOK_NOT_RUNNING, LOCK_ORPHANED ->
+                new AlertPolicy(Source.CLUSTER, Hold.QUIET_DEPLOYMENT, Mute.NEVER, Topic.NONE);
+            case MAINTENANCE, JOB_PAUSED, PACKAGE_NODE_LOST, PACKAGE_BOUND ->
+                new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NEVER, Topic.NONE);
+            case NODE_SUSPECT,
+                    NODE_LEFT,
+                    NODE_NEVER_HEARD,
+                    NODE_ISOLATED,
+                    NO_LEADER,
+                    NO_REDUNDANCY,
+                    ZONE_ESSENTIAL,
+                    SETTING_OVERRIDDEN,
+                    SNMP_PORT_CHANGED,
+                    DATABASE_EXCLUDED,
+                    SAME_NAME_CLUSTER,
+                    LOCAL_SERVER_DOWN -> new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NODE, Topic.NONE);
+            case NOT_ADMITTED, STORE_FAILED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, Topic.LOCAL);
+            case HOOK_NOT_STOPPED -> new AlertPolicy(Source.NODE, Hold.NONE, Mute.NEVER, Topic.NONE);
+            case UNKNOWN,
+                    STATUS_INCOMPLETE,
+                    THREAD_FAILED,
+                    SETTINGS_NOT_APPLIED,
+                    INTERFACE_FAILED,
+                    RECOVERED_TWICE,
+                    LOG_CONFLICT,
+                    KEYS_EXPIRING,
+                    SNAPSHOT_FAILED,
+                    BACKUP_FAILED,
+                    DATABASE_UNAVAILABLE,
+                    FOREIGN_CLUSTER,
+                    SELF_FENCED,
+                    TABLE_KEY_MISSING,
+                    TABLE_DUPLICATES,
+                    POOL_EXHAUSTED,
+                    CONNECTION_LIMIT,
+                    TIE_BREAKER_UNAVAILABLE,
+                    TIE_BREAKER_OUTDATED,
+                    OTHER_NODE_DECIDES,
+                    DATA_OUTDATED,
+                    LEASE_LOST,
+                    HOOK_FAILED,
+                    FENCE_UNAVAILABLE,
+                    PACKAGE_NOT_RECORDED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, Topic.NONE);
+            case NOT_JOINED, FORMATION_WAITS, MESSAGES_REFUSED, DATABASE_BEHIND, RECEIVER_FAILED ->
+                new AlertPolicy(Source.NODE, Hold.RESTART, Mute.NODE, Topic.NONE);
+            case PACKAGE_UNUSABLE -> new AlertPolicy(Source.NODE, Hold.RESTART, Mute.PACKAGE, Topic.NONE);
+            case SCHEDULES_DIFFER -> new AlertPolicy(Source.NODE, Hold.DEPLOYMENT, Mute.NODE, Topic.NONE);
+            case TASKS_NOT_STARTED, TASK_SKIPPED, TASK_UNPROTECTED ->
+                new AlertPolicy(Source.NODE, Hold.QUIET_DEPLOYMENT, Mute.NODE, Topic.NONE);
+            case NODE_FAILED, STATUS_OUTDATED, ALERTS_NOT_RECORDED ->
+                new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NEVER, Topic.NONE);
+            case NO_QUORUM -> new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NODE, Topic.NONE);
+        };
+    }
+
+    /** Returns whether only the node that has such a problem knows it, and stores it for the Raft leader. */
+    public boolean isOfNode() {
+        return source == Source.NODE;
+    }
+
+    public static boolean isFlapping(ProblemCode code) {
+        return code == ProblemCode.NODE_FLAPPING || code == ProblemCode.SERVICE_FLAPPING;
+    }
+
+    /** Returns whether a problem explains the others with its key, so that their alert should have its code. */
+    public static boolean isCause(ProblemCode code) {
+        return code == ProblemCode.POOL_EXHAUSTED;
+    }
+
+    /** Returns whether a status with the first code may lack a problem with the second one that still exists. */
+    public static boolean hides(ProblemCode reported, ProblemCode missing) {
+        return switch (reported) {
+            case STATUS_INCOMPLETE -> missing != ProblemCode.STATUS_INCOMPLETE;
+            case MORE_PROBLEMS ->
+                missing == ProblemCode.SERVICE_DOWN
+                        || missing == ProblemCode.MACHINE_DOWN
+                        || missing == ProblemCode.CHECK_FAILED;
+            default -> false;
+        };
+    }
+
+    /** Returns whether a problem with this code can be the reason why a node has no quorum. */
+    public static boolean explainsMissingQuorum(ProblemCode code) {
+        return switch (code) {
+            case NOT_JOINED,
+                    NOT_ADMITTED,
+                    RECOVERED_TWICE,
+                    LOG_CONFLICT,
+                    LOG_NOT_WRITABLE,
+                    DATABASE_UNAVAILABLE,
+                    FORMATION_WAITS,
+                    FOREIGN_CLUSTER,
+                    SELF_FENCED,
+                    TABLE_KEY_MISSING,
+                    TABLE_DUPLICATES,
+                    POOL_EXHAUSTED,
+                    TIE_BREAKER_UNAVAILABLE,
+                    TIE_BREAKER_OUTDATED,
+                    OTHER_NODE_DECIDES,
+                    DATA_OUTDATED -> true;
+            default -> false;
+        };
+    }
+}
