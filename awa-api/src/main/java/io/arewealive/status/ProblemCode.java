@@ -204,7 +204,11 @@ public enum ProblemCode {
     /** An annotated method is not executed when it should be. */
     TASK_SKIPPED,
     /** An annotated method can run on several instances at the same time. */
-    TASK_UNPROTECTED;
+    TASK_UNPROTECTED,
+    /** A service has failed recently, and runs again after an automatic restart. */
+    SERVICE_RESTARTED,
+    /** A scheduled check names nodes or a service that do not exist, so it does not run or repair. */
+    CHECK_UNMATCHED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

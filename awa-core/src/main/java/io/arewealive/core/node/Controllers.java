@@ -13,9 +13,10 @@ import io.arewealive.core.fleet.check.ScheduledChecks;
 import io.arewealive.core.fleet.execution.ActionExecutor;
 import io.arewealive.core.fleet.handler.ProgramWorker;
 import io.arewealive.core.fleet.handler.Workers;
+import io.arewealive.core.fleet.monitor.ServiceMonitor;
+import io.arewealive.core.fleet.probe.BackgroundThreads;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
-import io.arewealive.core.fleet.probe.ServiceMonitor;
 import io.arewealive.core.node.api.CoreMonitoring;
 import io.arewealive.core.node.settings.LeaseTimes;
 import io.arewealive.core.process.NodeExec;
@@ -41,6 +42,9 @@ import java.util.stream.Stream;
 
 /** Assembles the active components of a node: leader election, failover packages, service monitoring, actions, checks and workers. */
 final class Controllers {
+
+    /** For the commands and probes of actions, including probes that hang. */
+    private static final int MAX_ACTION_THREADS = 256;
 
     private final Threads threads;
     private final AwaConfig config;
@@ -94,7 +98,12 @@ final class Controllers {
                 List.of(definitions, scheduled),
                 ServiceDefinitions.mayStop(config),
                 context));
-        this.executor = closing.add(new ActionExecutor(threads, services::find, context));
+        checks.onPass(services::refresh);
+        this.executor = new ActionExecutor(
+                context,
+                services::find,
+                closing.add(new BackgroundThreads(threads, "awa-action", MAX_ACTION_THREADS)),
+                this::isolated);
         var workers = new Workers(failover.leaderships(), context, resources.events());
         WorkerSettings.of(config).forEach(worker -> workers.add(worker.name(), new ProgramWorker(worker, exec)));
         this.monitoring = new CoreMonitoring.Registries(services, workers, probeTypes);

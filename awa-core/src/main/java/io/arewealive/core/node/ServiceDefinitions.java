@@ -2,34 +2,35 @@ package io.arewealive.core.node;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Units;
-import io.arewealive.core.base.values.UrlHost;
-import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.execution.ShellAction;
+import io.arewealive.core.fleet.monitor.DefinitionSource;
 import io.arewealive.core.fleet.probe.CommandProbe;
-import io.arewealive.core.fleet.probe.DefinitionSource;
 import io.arewealive.core.fleet.probe.InstanceProbe;
+import io.arewealive.core.fleet.probe.ObservingProbe;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
 import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.ServiceAction;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.StoredRecord;
 import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.ServiceCommands;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.Service;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -104,11 +105,18 @@ final class ServiceDefinitions implements DefinitionSource {
                 settings.find("mode").orElse(kind),
                 settings.find("role").orElse("na"),
                 settings.find("cluster").orElse(""),
-                host(settings),
+                settings.host(),
                 settings.find("interval").map(Units::duration).orElse(defaultInterval),
                 settings.find("timeout").map(Units::duration).orElse(DEFAULT_TIMEOUT),
                 settings.find("retries").map(Integer::parseInt).orElse(DEFAULT_RETRIES));
-        return new ServiceDefinition(Level.SERVICES, service, probe(settings), actions(settings, timeout), timeout)
+        Probe probe = probe(settings);
+        var commands = new ServiceCommands(settings);
+        Set<String> local = new TreeSet<>(commands.localActions());
+        if (commands.isProbeLocal(probe instanceof ObservingProbe own && own.examinesOwnHost())) {
+            local.add(Handling.PROBE);
+        }
+        return new ServiceDefinition(Level.SERVICES, service, probe, actions(settings, timeout), timeout)
+                .with(Handling.ofService(local, commands.restarts(), commands.packageName()))
                 .withFingerprint(settings.fingerprint());
     }
 
@@ -150,27 +158,10 @@ final class ServiceDefinitions implements DefinitionSource {
     /** Returns the actions that this node can run for the service. */
     private Map<String, ServiceAction> actions(ServiceSettings settings, Duration timeout) {
         Map<String, ServiceAction> result = new TreeMap<>();
-        for (ActionType type : ActionType.values()) {
-            settings.find(type.word())
-                    .ifPresent(line -> result.put(
-                            type.word(),
-                            new ShellAction(type.word() + " " + settings.name(), line, timeout, context.exec())));
-        }
+        new ServiceCommands(settings)
+                .byAction()
+                .forEach((action, line) -> result.put(
+                        action, new ShellAction(action + " " + settings.name(), line, timeout, context.exec())));
         return result;
-    }
-
-    private static String host(ServiceSettings service) {
-        return service.find("host")
-                .or(() -> service.find("url").flatMap(ServiceDefinitions::hostOf))
-                .orElse("127.0.0.1");
-    }
-
-    private static Optional<String> hostOf(String url) {
-        try {
-            return UrlHost.of(URI.create(url.startsWith("jdbc:") ? url.substring("jdbc:".length()) : url))
-                    .map(UrlHost::name);
-        } catch (IllegalArgumentException e) {
-            return Optional.empty(); // JDBC URLs need not be valid URIs
-        }
     }
 }

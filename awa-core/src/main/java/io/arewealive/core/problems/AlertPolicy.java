@@ -76,7 +76,8 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
             case PACKAGE_FAILED, PACKAGE_LINK_DOWN ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.PACKAGE, Topic.PACKAGE);
             case PACKAGE_NOT_RUNNING -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NEVER, Topic.PACKAGE);
-            case SERVICE_FLAPPING -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, Topic.SERVICE);
+            case SERVICE_FLAPPING, SERVICE_RESTARTED ->
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, Topic.SERVICE);
             case SERVICE_DOWN, MACHINE_DOWN, CHECK_FAILED ->
                 new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.CAUSE, Topic.SERVICE);
             case ACTION_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, Topic.ACTION);
@@ -92,7 +93,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
             case SERVICE_SETTINGS_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NEVER, Topic.NONE);
             case HEAP_TOO_SMALL, INSECURE -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NODE, Topic.NONE);
             case PACKAGE_FILES_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.PACKAGE, Topic.NONE);
-            case HOOK_NOT_RUNNING, LOCK_ORPHANED ->
+            case HOOK_NOT_RUNNING, LOCK_ORPHANED, CHECK_UNMATCHED ->
                 new AlertPolicy(Source.CLUSTER, Hold.QUIET_DEPLOYMENT, Mute.NEVER, Topic.NONE);
             case MAINTENANCE, JOB_PAUSED, PACKAGE_NODE_LOST, PACKAGE_BOUND ->
                 new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NEVER, Topic.NONE);

@@ -162,6 +162,12 @@ public final class Remedies {
         return write("awa services restart " + service, "monitoring().restart(" + quoted(service) + ")");
     }
 
+    public static Remedy deleteService(String service) {
+        return write(
+                "awa services delete " + service,
+                "command(" + quoted("{level:'services',command:{action:'delete',group:'" + service + "'}}") + ")");
+    }
+
     public static Remedy promote(String service) {
         return write("awa services promote " + service, "monitoring().promote(" + quoted(service) + ")");
     }

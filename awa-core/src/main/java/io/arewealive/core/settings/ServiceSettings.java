@@ -2,6 +2,7 @@ package io.arewealive.core.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arewealive.core.base.values.UrlHost;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.Families;
 import io.arewealive.core.settings.keys.FormerNames;
@@ -155,6 +156,14 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         return Optional.ofNullable(settings.get(key));
     }
 
+    /** Returns the host on which a service runs. */
+    public String host() {
+        return find("host")
+                .or(() -> find("address"))
+                .or(() -> find("url").flatMap(UrlHost::namesIn))
+                .orElse("127.0.0.1");
+    }
+
     /** Returns the providers of probes by kind. One on the class path replaces a built-in one of the same kind. */
     public static Map<String, ProbeProvider> probeProviders() {
         ClassLoader loader = ServiceSettings.class.getClassLoader();
@@ -187,8 +196,9 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     /** Returns the names of the settings that only the probe can use. */
     private List<String> ofProbe() {
         return settings.keySet().stream()
-                .filter(part ->
-                        !ServiceKeys.isGeneral(part) && !(family.equals(InstanceKeys.INSTANCES) && part.equals("ip")))
+                .filter(part -> !ServiceKeys.isGeneral(part)
+                        && !(family.equals(InstanceKeys.INSTANCES)
+                                && List.of("ip", "status").contains(part)))
                 .toList();
     }
 
@@ -218,7 +228,12 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                 read.warnAboutUnread(service.ofProbe(), "a probe of the kind " + service.require("probe"), values);
                 if (service.family().equals(InstanceKeys.INSTANCES)) {
                     service.require("ip");
+                } else {
+                    new ServiceCommands(service).check(values);
                 }
+                ProbeAdvice.ofProperties(service.require("probe"), service)
+                        .forEach((part, text) -> values.problems()
+                                .warn(service.prefix() + part, values.origin(service.prefix() + part), text));
             } catch (IllegalArgumentException e) {
                 String key = service.prefix() + "probe";
                 values.problems().error(key, values.origin(key), String.valueOf(e.getMessage()));

@@ -193,10 +193,11 @@ record CoreRules(String root) {
     }
 
     /** They are not among {@link #PURE}, because they read the formats in {@code records} and {@code failover.leadership}. */
-    ArchRule rulesOfPackagesHaveNoSideEffects() {
+    ArchRule rulesThatReadRecordsHaveNoSideEffects() {
         return noClasses()
                 .that()
-                .resideInAnyPackage(under(Stream.of("failover.packages.records", "failover.packages.rules")))
+                .resideInAnyPackage(
+                        under(Stream.of("failover.packages.records", "failover.packages.rules", "fleet.rules")))
                 .should()
                 .dependOnClassesThat(describe(
                                 "do I/O, threads or logging",
@@ -358,7 +359,7 @@ record CoreRules(String root) {
                                 partsOfPackagesUseOnlyEarlierOnes())
                         .flatMap(rules -> rules),
                 Stream.of(
-                        rulesOfPackagesHaveNoSideEffects(),
+                        rulesThatReadRecordsHaveNoSideEffects(),
                         sharedStateOfMachineIsPrivate(),
                         everyPackageHasLayer(),
                         packagesHaveNoCycles(),

@@ -61,7 +61,7 @@ class CoreRulesTest {
 
     @Test
     void detectsSideEffectsInRulesOfPackages() {
-        assertEquals(Set.of("failover.packages"), offenders(rules.rulesOfPackagesHaveNoSideEffects()));
+        assertEquals(Set.of("failover.packages"), offenders(rules.rulesThatReadRecordsHaveNoSideEffects()));
     }
 
     @Test

@@ -79,7 +79,7 @@ class WorkersIT {
     @Test
     void repeatsChangesAfterFailureOfHandler() {
         List<Long> numbers = Collections.synchronizedList(new ArrayList<>());
-        try (var cluster = new TestCluster(directory, Transport.TCP)) {
+        try (var cluster = new TestCluster(directory, Transport.TCP).withLongLease()) {
             Awa a = cluster.startAll(18_405, "a").node("a");
             a.monitoring().addChangeHandler("doctor", changes -> {
                 numbers.addAll(changes.stream().map(ServiceChange::number).toList());

@@ -6,6 +6,7 @@ import io.arewealive.config.ConfigProblem;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,9 +27,16 @@ class UnusedSettingsTest {
                 "jdbc | url=jdbc:hsqldb:mem:x;user=sa;query=VALUES 1 | ",
                 "jdbc | url=jdbc:hsqldb:mem:x;port=5432 | port",
                 "disk | path=/;least=10% | ",
-                "disk | path=/;most=90 | max"
+                "disk | path=/;most=90 | max",
+                "disk | min=10 | min",
+                "inodes | min=10 | ",
+                "http | url=http://127.0.0.1/;expect=\"Welcome\" | expect",
+                "tcp | port=80;package=db;repair=restart;restart=true | repair,restart",
+                "tcp | port=80;host=db.test;stop=/opt/db/stop | stop",
+                "tcp | port=80;host=db.test;stop=/opt/db/stop;commands=local | ",
+                "tcp | port=80;host=db.test;stop=systemctl stop db | "
             })
-    void settingThatTheProbeDoesNotUseIsAWarning(String probe, String settings, @Nullable String unused) {
+    void settingOfAServiceThatIsUnusedOrDoubtfulIsAWarning(String probe, String settings, @Nullable String unused) {
         var fixture = new ConfigFixture(directory).option("awa.services.x.probe", probe);
         set(fixture, "awa.services.x.", settings);
 
@@ -65,6 +73,14 @@ class UnusedSettingsTest {
         set(fixture, "awa.", settings);
 
         assertEquals(expected("awa.", unused), warnings(fixture));
+    }
+
+    @Test
+    void statusOfAMachineIsUsed() {
+        var fixture = new ConfigFixture(directory);
+        set(fixture, "awa.machines.vm.", "ip=127.0.0.9;status=true");
+
+        assertEquals(List.of(), warnings(fixture));
     }
 
     private static void set(ConfigFixture fixture, String prefix, String settings) {

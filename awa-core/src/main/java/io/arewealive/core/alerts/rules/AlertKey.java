@@ -24,6 +24,7 @@ public record AlertKey(ProblemCode code, String subject) {
                 new AlertKey(ProblemCode.JOB_FAILED, subject);
             case PACKAGE_NODE_LOST, PACKAGE_BLOCKED, PACKAGE_FAILED ->
                 new AlertKey(ProblemCode.PACKAGE_NOT_RUNNING, subject);
+            case SERVICE_RESTARTED -> new AlertKey(ProblemCode.SERVICE_DOWN, subject);
             // The tie-breaker usually is the database, and neither can be used while the pool is exhausted.
             case DATABASE_UNAVAILABLE, DATABASE_BEHIND, POOL_EXHAUSTED, TIE_BREAKER_UNAVAILABLE ->
                 new AlertKey(ProblemCode.DATABASE_UNAVAILABLE, "");

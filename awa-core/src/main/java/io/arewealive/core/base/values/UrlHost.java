@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 public record UrlHost(String name, int port) {
 
     private static final Pattern AUTHORITY = Pattern.compile("(?:[^@]*@)?([A-Za-z0-9._-]+)(?::(\\d{1,5})?)?");
+    private static final Pattern HOSTS =
+            Pattern.compile("^[^/?;]*?//(?:[^@/?;]*@)?([\\w.:,%\\[\\]-]+)(?:[/?;#\\\\]|$)");
 
     /** Returns the host and port of a URL; empty if it has no host. */
     public static Optional<UrlHost> of(URI url) {
@@ -25,5 +27,11 @@ public record UrlHost(String name, int port) {
                 .filter(Matcher::matches)
                 .map(found ->
                         new UrlHost(found.group(1), found.group(2) == null ? -1 : Integer.parseInt(found.group(2))));
+    }
+
+    /** Returns the host of a URL, or its hosts with commas between them. A JDBC URL need not be a valid URI. */
+    public static Optional<String> namesIn(String url) {
+        Matcher hosts = HOSTS.matcher(url);
+        return hosts.find() ? Optional.of(hosts.group(1).replaceAll(":\\d*(,|$)", "$1")) : Optional.empty();
     }
 }

@@ -70,8 +70,11 @@ public final class Protocol {
     /** From this version on, the record of a candidate names its hooks. */
     public static final int NAMED_HOOKS = 17;
 
+    /** From this version on, a check can be limited to some nodes, and can name the service that it repairs. */
+    public static final int TARGETED_CHECKS = 18;
+
     /** The version of this software. */
-    public static final int VERSION = 17;
+    public static final int VERSION = 18;
 
     private Protocol() {}
 }

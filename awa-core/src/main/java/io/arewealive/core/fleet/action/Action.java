@@ -1,6 +1,7 @@
 package io.arewealive.core.fleet.action;
 
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
+import io.arewealive.core.fleet.service.Level;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import java.time.Instant;
 import java.util.Optional;
@@ -32,6 +33,18 @@ public record Action(
      */
     private static final int MAX_ATTEMPTS_AFTER_NODE_FAILURE = 4;
 
+    /** Returns an automatic restart that this node is running. */
+    public static Action repair(long id, String service, Assignment self, Instant now) {
+        return new Action(
+                id,
+                new ActionOrder(Level.SERVICES, ActionType.RESTART, service),
+                Optional.empty(),
+                OptionalLong.empty(),
+                new ActionOptions(Optional.empty(), 0, false, true),
+                "repair=restart",
+                ActionProgress.initial(now).startedBy(self, now));
+    }
+
     public boolean is(ActionState state) {
         return progress.state() == state;
     }
@@ -41,9 +54,9 @@ public record Action(
         return is(ActionState.FAILED) || is(ActionState.UNKNOWN);
     }
 
-    /** Returns whether an earlier attempt has failed to make its target run, which is therefore down for no planned reason. */
-    public boolean isRepeatedStart() {
-        return progress.attempt() > 1 && (order.type() == ActionType.START || order.type() == ActionType.RESTART);
+    /** Returns whether its target is down for no planned reason: this is a repair, or an earlier attempt has failed to make it run. */
+    public boolean followsFailure() {
+        return options.isRepair() || (progress.attempt() > 1 && order.type().expectsRunning());
     }
 
     /** Returns whether it is a promote that has begun. Even a failed attempt may have made its service a master. */

@@ -2,6 +2,8 @@ package io.arewealive.core.fleet.action;
 
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.LocalCheck;
 import io.arewealive.event.EventType;
 import io.arewealive.status.Severity;
 import java.util.List;
@@ -36,6 +38,22 @@ public final class ActionEvents {
                 Map.of("author", author, "state", "ordered"));
     }
 
+    /** Reports that a node restarts a service after a failure. */
+    public static ClusterEventDraft repairBegins(Action action, String failure) {
+        return notice(action, Severity.INFO, "repair", " begins" + by(action) + ", after its failure: " + failure);
+    }
+
+    /** Reports that the action of a check has run. */
+    public static ClusterEventDraft ofCheck(LocalCheck check, String failure, String outcome) {
+        return new ClusterEventDraft(
+                EventType.ACTION,
+                Severity.INFO,
+                check.name(),
+                "the action of check " + check.check() + " on " + check.node() + " " + outcome + ", after the failure: "
+                        + failure,
+                Map.of("level", Level.CHECKS.word(), "node", check.node(), "state", "repair"));
+    }
+
     /** Reports that an action has completed. */
     public static ClusterEventDraft done(Action action, String took) {
         return notice(action, Severity.INFO, "done", " is done" + by(action) + ", after " + took);
@@ -46,7 +64,7 @@ public final class ActionEvents {
         String state = action.isStuck() ? action.progress().state().name().toLowerCase(java.util.Locale.ROOT) : "again";
         return notice(
                 action,
-                action.isStuck() ? Severity.WARNING : Severity.INFO,
+                action.isStuck() && !action.options().isRepair() ? Severity.WARNING : Severity.INFO,
                 state,
                 (action.isStuck() ? " went wrong" : " is retried after a failure") + by(action) + ": "
                         + action.progress().problem().orElse(""));

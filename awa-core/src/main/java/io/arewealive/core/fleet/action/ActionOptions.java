@@ -9,12 +9,18 @@ import java.util.Optional;
  * @param expires the time at which it fails if it has not started; empty if it never expires
  * @param retries the number of further attempts after a failure
  * @param idempotent whether it may be repeated safely, so that it also runs again if its outcome is unknown
+ * @param isRepair whether a node has begun it after a failure. It is deleted if it goes wrong: the failure itself remains a problem
  */
-public record ActionOptions(Optional<Instant> expires, int retries, boolean idempotent) {
+public record ActionOptions(Optional<Instant> expires, int retries, boolean idempotent, boolean isRepair) {
 
     /** The maximum number of retries. */
     public static final int MAX_RETRIES = 100;
 
     /** No retries and no expiry. */
     public static final ActionOptions DEFAULT = new ActionOptions(Optional.empty(), 0, false);
+
+    /** Creates the options of an action that an operator requests. */
+    public ActionOptions(Optional<Instant> expires, int retries, boolean idempotent) {
+        this(expires, retries, idempotent, false);
+    }
 }

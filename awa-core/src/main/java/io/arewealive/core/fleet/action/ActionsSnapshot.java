@@ -29,6 +29,7 @@ import java.util.function.Predicate;
  *
  * @param actions the actions by id
  * @param available the available nodes that can run actions
+ * @param probers also those that are away
  * @param states the states of services and instances, by key, with their current roles
  * @param isInMaintenance tells by its key whether a resource is in maintenance
  * @param isStopped tells by its key whether a resource was stopped by an action
@@ -38,6 +39,7 @@ import java.util.function.Predicate;
 public record ActionsSnapshot(
         Map<Long, Action> actions,
         Collection<Prober> available,
+        Collection<Prober> probers,
         Map<String, ServiceRecord> states,
         Predicate<String> isInMaintenance,
         Predicate<String> isStopped,
@@ -56,6 +58,8 @@ public record ActionsSnapshot(
                 if (refusal.isPresent()) {
                     Action refused = action.refused(refusal.get(), now);
                     ifDecidedHere(refused, self).ifPresent(next::add);
+                } else if (isMisplaced(action, self)) {
+                    next.add(action.refused(misplaced(action.order()), now));
                 } else if (waitsFor(action).isEmpty()
                         && assignee(action)
                                 .filter(who -> who.node().equals(self.node()))
@@ -67,7 +71,12 @@ public record ActionsSnapshot(
                             .assignment()
                             .filter(turn -> !isLost(turn, self))
                             .isEmpty()) {
-                ifDecidedHere(action, self).map(mine -> mine.nodeFailed(now)).ifPresent(next::add);
+                // After a quick restart, only the node itself knows that the action was lost.
+                boolean wasOwn =
+                        action.progress().assignment().map(Assignment::node).equals(Optional.of(self.node()));
+                if (wasOwn || ifDecidedHere(action, self).isPresent()) {
+                    next.add(action.nodeFailed(now));
+                }
             }
         }
         return next;
@@ -76,6 +85,53 @@ public record ActionsSnapshot(
     /** Returns the rules for changes of masters. */
     public MasterRules masterRules() {
         return new MasterRules(states, actions.values());
+    }
+
+    public ServiceHomes homes() {
+        return new ServiceHomes(probers, states, nodes);
+    }
+
+    /** Only a delayed action waits for the right host. The node that would run the command refuses it, because it is certain to know this rule. */
+    private boolean isMisplaced(Action action, Assignment self) {
+        return action.when().isEmpty()
+                && delay(action).isEmpty()
+                && states.containsKey(action.order().key())
+                && assignee(action)
+                        .filter(who -> who.node().equals(self.node()) && !homes().mayRun(who, action.order()))
+                        .isPresent();
+    }
+
+    private String misplaced(ActionOrder order) {
+        String prefix = "awa." + order.level().word() + "." + order.name();
+        return "its command acts on the local host, and no node that is online and has it is known to be on the host "
+                + hostOf(order.key()).orElse("of the service") + "; start that node, or correct " + prefix + ".host or "
+                + prefix + ".commands";
+    }
+
+    /** Returns the action that is running on a target. */
+    public Optional<Action> runningOn(String key) {
+        return actions.values().stream()
+                .filter(action ->
+                        action.is(ActionState.RUNNING) && action.order().key().equals(key))
+                .findFirst();
+    }
+
+    /**
+     * Returns an action beside which a service must not be repaired: its own, unless that only waits for a condition; a change of roles in its group;
+     * or a requested one that is running in its cluster.
+     */
+    public Optional<Action> openOnGroup(String key) {
+        MasterRules rules = masterRules();
+        return actions.values().stream()
+                .filter(action -> !action.is(ActionState.WAITING)
+                        || action.when().stream().allMatch(this::isFulfilled))
+                .filter(action -> action.order().key().equals(key)
+                        || (rules.isSameGroup(key, action.order().key())
+                                && (action.order().type().role().isPresent()
+                                        || (rules.isInCluster(key)
+                                                && action.is(ActionState.RUNNING)
+                                                && !action.options().isRepair()))))
+                .findFirst();
     }
 
     /** Returns why a waiting action fails without being run. */
@@ -119,7 +175,11 @@ public record ActionsSnapshot(
         return delay(action)
                 .or(() -> assignee(action).isPresent()
                         ? Optional.empty()
-                        : Optional.of("for a node that can do it: none that is online has " + setting(action.order())));
+                        : Optional.of("for a node that can do it: none that is online has " + setting(action.order())))
+                .or(() -> assignee(action)
+                        .filter(who -> !homes().mayRun(who, action.order()))
+                        .map(any ->
+                                "for the node on the host of " + action.order().name()));
     }
 
     /** Returns what an action is waiting for, other than a node that can run it. */
@@ -139,21 +199,26 @@ public record ActionsSnapshot(
     /** Returns the name of what is in maintenance: the target, its instance, a node on its host, or the node that would run the action. */
     private Optional<String> maintenance(Action action) {
         String key = action.order().key();
+        Optional<NodeId> runner = assignee(action).map(Prober::node);
+        return maintenanceOf(key)
+                .or(() -> nodes.stream()
+                        .filter(node -> node.maintenance().isPresent())
+                        .filter(node -> isOn(node.id(), hostOf(key)) || runner.equals(Optional.of(node.id())))
+                        .map(NodeStatus::name)
+                        .findFirst());
+    }
+
+    /** Returns the name of a target if it is in maintenance, or else that of its instance if that is. */
+    public Optional<String> maintenanceOf(String key) {
         if (isInMaintenance.test(key)) {
-            return Optional.of(action.order().name());
+            return Optional.of(Level.nameIn(key));
         }
         Optional<String> host = hostOf(key);
-        Optional<NodeId> runner = assignee(action).map(Prober::node);
         return states.keySet().stream()
                 .filter(other -> Level.of(other) == Level.INSTANCES && isInMaintenance.test(other))
                 .filter(instance -> host.isPresent() && host.equals(hostOf(instance)))
                 .map(Level::nameIn)
-                .findFirst()
-                .or(() -> nodes.stream()
-                        .filter(node -> node.maintenance().isPresent())
-                        .filter(node -> isOn(node.id(), host) || runner.equals(Optional.of(node.id())))
-                        .map(NodeStatus::name)
-                        .findFirst());
+                .findFirst();
     }
 
     private Optional<String> hostOf(String key) {
@@ -176,11 +241,7 @@ public record ActionsSnapshot(
 
     /** Two actions on the same resource never run at once. */
     private Optional<String> busy(Action action) {
-        return actions.values().stream()
-                .filter(other -> other.is(ActionState.RUNNING)
-                        && other.order().key().equals(action.order().key()))
-                .findFirst()
-                .map(other -> "for action " + other.id());
+        return runningOn(action.order().key()).map(other -> "for action " + other.id());
     }
 
     /** Returns whether a condition is fulfilled. An instance with an online node counts as running, even if it is not monitored. */
@@ -230,21 +291,18 @@ public record ActionsSnapshot(
         String key = action.order().key();
         Optional<String> host = hostOf(key);
         boolean wantsHost = action.order().level() == Level.SERVICES;
+        boolean isAgreed =
+                available.stream().allMatch(prober -> prober.bindings().isPresent()); // all must choose the same
         return available.stream()
                 .filter(prober -> prober.can(action.order().type().word(), key))
-                .max(comparing((Prober prober) -> isOn(prober.node(), host) == wantsHost)
+                .max(comparing((Prober prober) -> !isAgreed || homes().mayRun(prober, action.order()))
+                        .thenComparing(prober -> isOn(prober.node(), host) == wantsHost)
                         .thenComparing(prober -> RendezvousHash.of(key, prober.node())));
     }
 
-    /** A similar name counts only if no node has exactly this host. */
     private boolean isOn(NodeId id, Optional<String> host) {
-        if (host.isEmpty()) {
-            return false;
-        }
-        boolean isExact = nodes.stream().anyMatch(node -> ServiceHosts.isOf(node, host.get()));
-        return nodes.stream()
-                .filter(node -> node.id().equals(id))
-                .anyMatch(node ->
-                        isExact ? ServiceHosts.isOf(node, host.get()) : ServiceHosts.isLikelyOf(node, host.get()));
+        return host.stream()
+                .flatMap(each -> ServiceHosts.nodesOn(each, nodes).stream())
+                .anyMatch(node -> node.id().equals(id));
     }
 }

@@ -102,17 +102,35 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
                 : new Objection(reason + ", is not complete", Advice.of("see ", Remedies.listActions()));
     }
 
-    private List<String> otherMasters(String key) {
-        return states.entrySet().stream()
-                .filter(each -> each.getValue().info().role().equals(ServiceInfo.MASTER))
-                .map(Map.Entry::getKey)
+    public boolean isMaster(String key) {
+        ServiceRecord record = states.get(key);
+        return record != null && record.info().role().equals(ServiceInfo.MASTER);
+    }
+
+    /** Returns the keys of the other services in the group of a service. */
+    public List<String> group(String key) {
+        return states.keySet().stream()
                 .filter(other -> !other.equals(key) && isSameGroup(key, other))
-                .map(Level::nameIn)
                 .sorted()
                 .toList();
     }
 
-    private boolean isSameGroup(String key, String otherKey) {
+    /** Returns the name of a second master beside this one. */
+    public Optional<String> rival(String key) {
+        return isMaster(key) && isInCluster(key) ? otherMasters(key).stream().findFirst() : Optional.empty();
+    }
+
+    /** Services without a cluster may share their kind by chance. */
+    boolean isInCluster(String key) {
+        ServiceRecord record = states.get(key);
+        return record != null && !record.info().cluster().isEmpty();
+    }
+
+    private List<String> otherMasters(String key) {
+        return group(key).stream().filter(this::isMaster).map(Level::nameIn).toList();
+    }
+
+    public boolean isSameGroup(String key, String otherKey) {
         ServiceRecord one = states.get(key);
         ServiceRecord other = states.get(otherKey);
         return one != null

@@ -83,11 +83,4 @@ record ActionPolicy(String cluster, ExecSettings settings, Supplier<List<PublicK
             return false;
         }
     }
-
-    Duration longestNamedCommand() {
-        return settings.commands().stream()
-                .map(NamedCommand::timeout)
-                .max(Duration::compareTo)
-                .orElse(Duration.ZERO);
-    }
 }

@@ -2,6 +2,8 @@ package io.arewealive.core.fleet.check;
 
 import io.arewealive.check.Checks;
 import io.arewealive.core.base.values.Units;
+import io.arewealive.core.fleet.service.NodeNames;
+import io.arewealive.core.settings.ProbeAdvice;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
@@ -42,7 +44,9 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
     private static final String COOLDOWN = "cooldown";
     private static final String TIMEOUT = "timeout";
     private static final String DEPENDS = "depends";
-    private static final Set<String> COMMON = Set.of(TYPE, ACTION, COOLDOWN, TIMEOUT, DEPENDS);
+    private static final String ONLY_ON = "only-on";
+    private static final String REPAIRS = "repairs";
+    private static final Set<String> COMMON = Set.of(TYPE, ACTION, COOLDOWN, TIMEOUT, DEPENDS, ONLY_ON, REPAIRS);
     private static final Duration DEFAULT_COOLDOWN = Duration.ofMinutes(1);
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(5);
@@ -87,6 +91,23 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
         return find(DEPENDS);
     }
 
+    /** Returns the nodes that run it. */
+    NodeNames nodes() {
+        return find(ONLY_ON, NodeNames::parse).orElse(NodeNames.ALL);
+    }
+
+    /** Returns the name of the service that its action repairs. */
+    Optional<String> repairs() {
+        return find(REPAIRS);
+    }
+
+    /** Returns what is valid in it, but hardly meant. */
+    public List<String> warnings() {
+        return ProbeAdvice.of(find(TYPE).orElse(""), this).entrySet().stream()
+                .map(each -> "check " + name + ": " + each.getKey() + ": " + each.getValue())
+                .toList();
+    }
+
     /**
      * Reads the definitions, sorted by name.
      *
@@ -105,6 +126,11 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
         Map<String, CheckDefinition> definitions = new TreeMap<>();
         all.forEach((name, value) -> definitions.put(name, read(name, value)));
         return List.copyOf(definitions.values());
+    }
+
+    /** Reads the definitions that a node runs. */
+    static List<CheckDefinition> readFor(String node, String text) {
+        return read(text).stream().filter(check -> check.nodes().contains(node)).toList();
     }
 
     /**
@@ -184,6 +210,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
     Probe probe(Map<String, ProbeProvider> kinds) {
         try {
             Node.requireName(name);
+            NodeNames unused = nodes();
             if (cooldown().isNegative() || cooldown().compareTo(MAX_COOLDOWN) > 0) {
                 throw new IllegalArgumentException("its " + COOLDOWN + " must lie between 0s and 7d");
             }

@@ -226,7 +226,11 @@ final class CheckReceiver {
             return;
         }
         try {
-            List<CheckDefinition> definitions = CheckDefinition.read(batch.checks());
+            List<CheckDefinition> definitions = CheckDefinition.readFor(node.get(), batch.checks());
+            if (definitions.isEmpty()) {
+                result.complete(List.of());
+                return;
+            }
             boolean acts = batch.repairs()
                     && definitions.stream().anyMatch(check -> check.action().isPresent());
             if (!ledger.recordRun(batch.id(), batch.expires(), now, acts)) {
@@ -281,7 +285,7 @@ final class CheckReceiver {
     private List<CheckResult> sameResult(CheckBatch batch, CheckState state, String why) {
         List<CheckDefinition> definitions;
         try {
-            definitions = CheckDefinition.read(batch.checks());
+            definitions = CheckDefinition.readFor(node.get(), batch.checks());
         } catch (RuntimeException e) {
             return List.of(CheckResult.of(node.get(), "", state, why));
         }

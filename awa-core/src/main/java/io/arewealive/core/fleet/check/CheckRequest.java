@@ -145,7 +145,7 @@ final class CheckRequest {
     }
 
     private List<CheckResult> sameResult(String node, CheckState state, String why) {
-        return CheckDefinition.read(batch.checks()).stream()
+        return CheckDefinition.readFor(node, batch.checks()).stream()
                 .map(check -> CheckResult.of(node, check.name(), state, why))
                 .toList();
     }

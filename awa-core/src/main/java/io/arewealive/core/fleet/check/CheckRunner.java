@@ -2,235 +2,143 @@ package io.arewealive.core.fleet.check;
 
 import io.arewealive.check.CheckResult;
 import io.arewealive.check.CheckResult.CheckState;
-import io.arewealive.core.base.thread.AsyncLogger;
-import io.arewealive.core.base.values.BoundedMap;
-import io.arewealive.core.base.values.Units;
+import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.fleet.action.Step;
+import io.arewealive.core.fleet.execution.StepRunner;
+import io.arewealive.core.fleet.probe.Background;
 import io.arewealive.core.fleet.probe.CommandProbe;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
 import io.arewealive.core.fleet.probe.TimedProbe;
-import io.arewealive.core.process.ExitDescriptions;
+import io.arewealive.core.fleet.rules.FleetView;
+import io.arewealive.core.fleet.rules.RepairRules;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.process.ProgramCall;
 import io.arewealive.exec.Execution;
-import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
+import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
-import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs checks on this node, and their actions if the node allows that and is not in maintenance. Thread-safe. */
-final class CheckRunner {
+/**
+ * Probes checks on this node. For a single run, it also repairs them; the controller of a scheduled check does that itself. Thread-safe.
+ *
+ * @param onPass receives the name of a check that has passed in a single run
+ */
+record CheckRunner(
+        Supplier<String> node,
+        ProbeTypes kinds,
+        ProbeContext probeContext,
+        CheckActions actions,
+        Background background,
+        ControllerContext context,
+        Consumer<String> onPass) {
 
-    private static final AsyncLogger LOG = AsyncLogger.of(CheckRunner.class);
-    private static final int ACTION_TIMEOUT_FACTOR = 6;
-    private static final int MAX_RECHECKS = 10;
-    private static final long RETRY_DELAY_MILLIS = 1_000;
-    private static final long RECHECK_DELAY_MILLIS = 300;
     private static final int MAX_OUTPUT_LENGTH = 4 << 10;
-    private static final int MAX_ENTRIES = 1_000;
 
-    private final Supplier<String> node;
-    private final ProbeTypes kinds;
-    private final ProbeContext context;
-    private final ActionPolicy policy;
-    private final ActionLedger ledger;
-    private final Executor probeThreads;
-    private final Supplier<Instant> wall;
-    private final BooleanSupplier isInMaintenance;
-
-    private final AtomicLong refused = new AtomicLong();
-    /** The reason that was last logged for refusing the action of a scheduled check, by the name of the check. */
-    private final Map<String, String> reportedRefusals = Collections.synchronizedMap(new BoundedMap<>(MAX_ENTRIES));
-    /** The outcomes of recent actions. */
-    private final Map<String, String> recentOutcomes = Collections.synchronizedMap(new BoundedMap<>(MAX_ENTRIES));
-
-    CheckRunner(
-            Supplier<String> node,
-            ProbeTypes kinds,
-            ProbeContext context,
-            ActionPolicy policy,
-            ActionLedger ledger,
-            Executor probeThreads,
-            Supplier<Instant> wall,
-            BooleanSupplier isInMaintenance) {
-        this.node = node;
-        this.kinds = kinds;
-        this.context = context;
-        this.policy = policy;
-        this.ledger = ledger;
-        this.probeThreads = probeThreads;
-        this.wall = wall;
-        this.isInMaintenance = isInMaintenance;
-    }
-
-    /** Returns how many actions were refused because the settings of this node do not allow them. */
-    long refused() {
-        return refused.get();
-    }
-
-    /** Returns the sum of the time limits of all steps of a check and its repair, with a margin. */
-    Duration longestRun(CheckDefinition check) {
-        return check.timeout()
-                .multipliedBy(2 + ScheduledChecks.RETRIES + MAX_RECHECKS + ACTION_TIMEOUT_FACTOR)
-                .plus(policy.longestNamedCommand())
-                .plusMinutes(1);
-    }
-
-    CheckResult run(CheckDefinition check, CheckBatch batch) throws InterruptedException {
-        return run(check, batch, 0);
-    }
-
-    /** @param retries how often a failed probe is repeated before a repair, which may restart a program */
-    CheckResult run(CheckDefinition check, CheckBatch batch, int retries) throws InterruptedException {
+    /** Probes a scheduled check. */
+    Observation observe(CheckDefinition check, CheckBatch batch) throws InterruptedException {
         Probe probe;
         try {
-            if (!kinds.all().containsKey(check.type())) {
-                return CheckResult.of(
-                        node.get(),
-                        check.name(),
-                        CheckState.UNSUPPORTED,
-                        "this node does not support checks of the type " + check.type());
-            }
-            probe = check.probe(kinds.all());
-            if (kinds.all().get(check.type()).isOfOneNode()) {
-                ActionPolicy.PolicyDecision verdict = commandPolicy(check, batch);
-                if (verdict.call().isEmpty()) {
-                    return CheckResult.of(
-                            node.get(),
-                            check.name(),
-                            CheckState.UNSUPPORTED,
-                            "a check of the type " + check.type() + " needs permission to run programs. "
-                                    + verdict.refusal());
-                }
-                probe = probe instanceof CommandProbe
-                        ? CommandProbe.of(check.name(), verdict.call().get())
-                        : probe;
-            }
-            probe = context.initialize(probe);
+            probe = probe(check, batch);
+        } catch (IllegalArgumentException e) {
+            return Observation.unknown(String.valueOf(e.getMessage()));
+        }
+        return observe(probe, check);
+    }
+
+    private Observation observe(Probe probe, CheckDefinition check) throws InterruptedException {
+        return TimedProbe.run(background, probe, context.wall().get(), check.timeout());
+    }
+
+    /** Throws an {@link IllegalArgumentException} if this node does not support or permit the check. */
+    private Probe probe(CheckDefinition check, CheckBatch batch) {
+        Map<String, ProbeProvider> providers = kinds.all();
+        ProbeProvider provider = providers.get(check.type());
+        if (provider == null) {
+            throw new IllegalArgumentException("this node does not support checks of the type " + check.type());
+        }
+        Probe probe = check.probe(providers);
+        if (provider.isOfOneNode()) {
+            ActionPolicy.PolicyDecision decision = actions.decideOnCommand(check, batch);
+            ProgramCall call = decision.call()
+                    .orElseThrow(() -> new IllegalArgumentException("a check of the type " + check.type()
+                            + " needs permission to run programs. " + decision.refusal()));
+            probe = probe instanceof CommandProbe ? CommandProbe.of(check.name(), call) : probe;
+        }
+        return probeContext.initialize(probe);
+    }
+
+    /** Runs a check once, with its repair. */
+    CheckResult run(CheckDefinition check, CheckBatch batch) throws InterruptedException {
+        Probe probe;
+        try {
+            probe = probe(check, batch);
         } catch (IllegalArgumentException e) {
             return CheckResult.of(node.get(), check.name(), CheckState.UNSUPPORTED, String.valueOf(e.getMessage()));
         }
-        Finding finding = probe(probe, check);
-        for (int retry = 0;
-                retry < retries && check.action().isPresent() && finding.code() != StateCode.RUNNING;
-                retry++) {
-            Thread.sleep(RETRY_DELAY_MILLIS);
-            finding = probe(probe, check);
+        Observation found = observe(probe, check);
+        CheckResult result;
+        if (found.isHealthy()) {
+            result = CheckResult.of(node.get(), check.name(), CheckState.OK, "");
+        } else if (batch.repairs() && check.action().isPresent() && found.justifies(Observation.Evidence.ONE_ACTION)) {
+            result = repair(check, batch, probe, found);
+        } else {
+            CheckState state = found.code() == StateCode.UNKNOWN ? CheckState.UNKNOWN : CheckState.FAILED;
+            result = CheckResult.of(node.get(), check.name(), state, found.text());
         }
-        if (finding.code() == StateCode.RUNNING) {
-            return CheckResult.of(node.get(), check.name(), CheckState.OK, "");
+        if (result.isHealthy()) {
+            onPass.accept(check.name());
         }
-        String why = finding.detail().orElse(finding.code().text());
-        if (finding.code() == StateCode.UNKNOWN) { // the state is not known, so nothing is repaired
-            return CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, why);
-        }
-        CheckResult failed = CheckResult.of(node.get(), check.name(), CheckState.FAILED, why);
-        boolean mayHelp = check.action().isPresent() && !why.startsWith(TimedProbe.NO_REPAIR);
-        return batch.repairs() && mayHelp ? repair(check, batch, probe, failed) : failed;
+        return result;
     }
 
-    /** Applies the policy for actions to a check that runs a program itself. */
-    private ActionPolicy.PolicyDecision commandPolicy(CheckDefinition check, CheckBatch batch) {
-        return policy.decide(check.find("command").orElse(""), batch, environment(check), check.timeout());
-    }
-
-    private Map<String, String> environment(CheckDefinition check) {
-        return Map.of("AWA_NODE", node.get(), "AWA_CHECK", check.name());
-    }
-
-    private CheckResult repair(CheckDefinition check, CheckBatch batch, Probe probe, CheckResult failed)
+    private CheckResult repair(CheckDefinition check, CheckBatch batch, Probe probe, Observation failure)
             throws InterruptedException {
-        String action = check.action().orElseThrow();
-        Duration timeout = check.timeout().multipliedBy(ACTION_TIMEOUT_FACTOR);
-        ActionPolicy.PolicyDecision verdict = policy.decide(action, batch, environment(check), timeout);
-        if (verdict.call().isEmpty()) {
-            if (!batch.isScheduled()
-                    || !verdict.refusal().equals(reportedRefusals.put(check.name(), verdict.refusal()))) {
-                refused.incrementAndGet();
-                LOG.warn(
-                        "node={} does not run the action of check {}, requested by {}: {}",
-                        node.get(),
-                        check.name(),
-                        batch.author(),
-                        verdict.refusal());
+        var view = new FleetView(
+                context.records().snapshot(),
+                context.snapshot().get(),
+                context.wall().get());
+        Optional<String> obstacle = new RepairRules(view).forbidAction(check.repairs());
+        CheckActions.Attempt attempt = obstacle.isPresent()
+                ? CheckActions.Attempt.notRun("not run: " + obstacle.get())
+                : actions.run(check, batch, failure);
+        CheckState state = CheckState.FAILED;
+        if (attempt.run().isPresent()) {
+            boolean hasSucceeded = attempt.run().get().isDone();
+            if (passes(probe, check, hasSucceeded ? RepairRules.SETTLE_TIME : Duration.ZERO)) {
+                state = hasSucceeded ? CheckState.REPAIRED : CheckState.OK; // otherwise something else has repaired it
             }
-            return with(failed, failed.state(), verdict.refusal(), Optional.empty());
         }
-        reportedRefusals.remove(check.name());
-        if (isInMaintenance.getAsBoolean()) {
-            return with(failed, failed.state(), "not run: " + node.get() + " is in maintenance", Optional.empty());
-        }
-        String actionKey = check.name() + "/"
-                + Integer.toHexString(
-                        action.hashCode()); // a corrected action does not wait for the cooldown of the wrong one
-        Optional<Instant> last;
-        try {
-            last = ledger.recordAction(actionKey, wall, check.cooldown());
-        } catch (IOException e) {
-            return with(failed, failed.state(), "not run: " + e, Optional.empty());
-        }
-        if (last.isPresent()) {
-            return with(
-                    failed,
-                    failed.state(),
-                    "not run again: it " + recentOutcomes.getOrDefault(actionKey, "ran") + " at "
-                            + last.get().truncatedTo(ChronoUnit.SECONDS) + ", and its cooldown is "
-                            + Units.format(check.cooldown()),
-                    Optional.empty());
-        }
-        LOG.info(
-                "node={} runs the action of check {}, requested by {}: {}",
-                node.get(),
-                check.name(),
-                batch.author(),
-                failed.reason().orElse(""));
-        Execution run = context.exec()
-                .run(
-                        "check " + check.name() + ", for " + batch.author(),
-                        verdict.call().get());
-        LOG.info(
-                "node={} has run the action of check {}: it {}",
-                node.get(),
-                check.name(),
-                ExitDescriptions.describe(run));
-        recentOutcomes.put(actionKey, ExitDescriptions.describe(run));
-        Finding after = probe(probe, check);
-        for (int looks = 0; run.isDone() && after.code() != StateCode.RUNNING && looks < MAX_RECHECKS; looks++) {
-            Thread.sleep(RECHECK_DELAY_MILLIS); // a service that was started may need a moment
-            after = probe(probe, check);
-        }
-        return with(failed, after(after, run), "it " + ExitDescriptions.describe(run), Optional.of(run));
-    }
-
-    /** If the check succeeds although its action failed, something else has repaired it. */
-    private static CheckState after(Finding found, Execution run) {
-        if (found.code() != StateCode.RUNNING) {
-            return CheckState.FAILED;
-        }
-        return run.isDone() ? CheckState.REPAIRED : CheckState.OK;
-    }
-
-    private static CheckResult with(CheckResult failed, CheckState state, String action, Optional<Execution> run) {
-        String out = run.map(each -> each.out() + each.err()).orElse("");
+        String out = attempt.run().map(each -> each.out() + each.err()).orElse("");
         return new CheckResult(
-                failed.node(),
-                failed.check(),
+                node.get(),
+                check.name(),
                 state,
-                failed.reason(),
-                Optional.of(action),
-                run.map(Execution::exitCode).orElse(java.util.OptionalLong.empty()),
+                CheckResult.of(node.get(), check.name(), state, failure.text()).reason(),
+                Optional.of(attempt.text()),
+                attempt.run().map(Execution::exitCode).orElse(OptionalLong.empty()),
                 out.substring(Math.max(0, out.length() - MAX_OUTPUT_LENGTH)));
     }
 
-    private Finding probe(Probe probe, CheckDefinition check) throws InterruptedException {
-        return TimedProbe.run(probeThreads, probe, wall.get(), check.timeout());
+    private boolean passes(Probe probe, CheckDefinition check, Duration within) throws InterruptedException {
+        Step first = Step.until(
+                Observation::isHealthy,
+                context.nanos().getAsLong() + within.toNanos(),
+                (last, nanos) -> last.isHealthy() ? Step.DONE : Step.failed(last.text()));
+        try {
+            return new StepRunner(background, context, probe, check.timeout(), any -> {})
+                    .start(first)
+                    .get()
+                    .isEmpty();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

@@ -7,9 +7,15 @@ import io.arewealive.check.CheckTerms;
 import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.fleet.probe.BackgroundThreads;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
+import io.arewealive.core.fleet.registry.RegistrySnapshot;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.LocalCheck;
+import io.arewealive.core.fleet.service.NodeNames;
 import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
@@ -23,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Starts check runs in the cluster, and runs the checks that other nodes request. Thread-safe. */
@@ -47,7 +54,8 @@ public final class CheckService implements AutoCloseable {
     private final CheckRunner runner;
     private final CheckReceiver receiver;
     private final ElasticExecutor executor;
-    private final ElasticExecutor probeThreads;
+    private final BackgroundThreads probeThreads;
+    private volatile Consumer<String> onPass = key -> {};
     private final ScheduledThreadPoolExecutor clock;
     private final Map<String, CheckRunState> runs = new BoundedMap<>(MAX_RUNS);
 
@@ -76,7 +84,7 @@ public final class CheckService implements AutoCloseable {
         this.context = context;
         this.kinds = kinds;
         this.executor = new ElasticExecutor(threads.factory("awa-check-" + threads.node()), MAX_THREADS, MAX_QUEUED);
-        this.probeThreads = new ElasticExecutor(threads.factory("awa-check-probe-" + threads.node()), MAX_PROBES, 0);
+        this.probeThreads = new BackgroundThreads(threads, "awa-check-probe", MAX_PROBES);
         this.clock = new ScheduledThreadPoolExecutor(1, threads.factory("awa-checks-" + threads.node()));
         clock.setKeepAliveTime(IDLE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         clock.allowCoreThreadTimeOut(true);
@@ -84,15 +92,15 @@ public final class CheckService implements AutoCloseable {
         clock.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         this.distributor = new CheckDistributor(requests, rules.group(), clock);
         ActionLedger ledger = new ActionLedger(rules.ledger()).read();
+        var policy = new ActionPolicy(rules.cluster(), rules.exec(), rules.keys());
         this.runner = new CheckRunner(
                 this::nodeName,
                 kinds,
                 probeContext,
-                new ActionPolicy(rules.cluster(), rules.exec(), rules.keys()),
-                ledger,
+                new CheckActions(this::nodeName, probeContext.exec(), policy, ledger, context),
                 probeThreads,
-                context.wall(),
-                context::isInMaintenance);
+                context,
+                name -> onPass.accept(new LocalCheck(name, nodeName()).key()));
         this.receiver = new CheckReceiver(
                 this::nodeName, requests, distributor, runner, ledger, executor, clock, context.wall());
         requests.handle(CheckDistributor.TOPIC, receiver::receive);
@@ -115,7 +123,12 @@ public final class CheckService implements AutoCloseable {
 
     /** See {@link io.arewealive.check.Checks#refused}. */
     public long refused() {
-        return receiver.refused() + runner.refused();
+        return receiver.refused() + runner.actions().refused();
+    }
+
+    /** Sets what receives the key of a check that has passed in a single run on this node. */
+    public void onPass(Consumer<String> listener) {
+        onPass = listener;
     }
 
     /** Returns the name in the node table, which an operator may have changed since the start. */
@@ -134,7 +147,34 @@ public final class CheckService implements AutoCloseable {
      * @throws IllegalArgumentException if they are not; the message lists all problems
      */
     public void requireValid(String checks) {
-        CheckDefinition.requireValid(CheckDefinition.read(checks), kinds.all());
+        List<CheckDefinition> definitions = CheckDefinition.read(checks);
+        CheckDefinition.requireValid(definitions, kinds.all());
+        definitions.forEach(this::requireSupport);
+    }
+
+    /** A node of an earlier version would report a check with these fields as unsupported. */
+    private void requireSupport(CheckDefinition check) {
+        if (check.repairs().isEmpty() && check.nodes().equals(NodeNames.ALL)) {
+            return;
+        }
+        List<NodeStatus> nodes = context.snapshot().get().status().nodes();
+        for (NodeStatus node : nodes) {
+            if (node.protocol().orElse(Protocol.VERSION) < Protocol.TARGETED_CHECKS) {
+                throw new IllegalArgumentException("check " + check.name() + ": " + node.name()
+                        + " does not know the fields only-on and repairs; upgrade it first");
+            }
+        }
+        if (nodes.stream().map(NodeStatus::name).noneMatch(check.nodes()::contains)) {
+            throw new IllegalArgumentException(
+                    "check " + check.name() + ": only-on matches no node; the status lists all nodes");
+        }
+        RegistrySnapshot records = RegistrySnapshot.of(context.records().snapshot());
+        check.repairs()
+                .filter(name -> !records.isKnown(Level.SERVICES.key(name)))
+                .ifPresent(name -> {
+                    throw new IllegalArgumentException("check " + check.name() + ": it repairs the service " + name
+                            + ", which no node monitors; add that service first");
+                });
     }
 
     private Optional<CheckRunState> find(String id) {
@@ -200,6 +240,6 @@ public final class CheckService implements AutoCloseable {
     public void close() {
         clock.shutdownNow();
         executor.shutdownNow();
-        probeThreads.shutdownNow();
+        probeThreads.close();
     }
 }

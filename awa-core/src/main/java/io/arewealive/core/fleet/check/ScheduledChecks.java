@@ -1,19 +1,20 @@
 package io.arewealive.core.fleet.check;
 
-import io.arewealive.check.CheckResult;
-import io.arewealive.check.CheckResult.CheckState;
 import io.arewealive.check.CheckSeal;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.fleet.probe.DefinitionSource;
+import io.arewealive.core.fleet.monitor.DefinitionSource;
+import io.arewealive.core.fleet.probe.ObservingProbe;
 import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.service.CheckRepair;
+import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
+import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.StoredRecord;
-import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Service;
 import io.arewealive.heartbeat.StateCode;
 import jakarta.json.JsonObject;
@@ -32,7 +33,10 @@ import java.util.TreeMap;
 /** Provides the scheduled checks of the cluster as definitions that only this node monitors. */
 public final class ScheduledChecks implements DefinitionSource {
 
-    static final int RETRIES = 2;
+    private static final int RETRIES = 2;
+
+    /** The time for creating a probe, beyond that for running it. */
+    private static final Duration MARGIN = Duration.ofMinutes(1);
 
     private final Threads threads;
     private final CheckService checkService;
@@ -58,13 +62,16 @@ public final class ScheduledChecks implements DefinitionSource {
         if (!latest.equals(read) || !node.equals(checkService.nodeName())) {
             node = checkService.nodeName();
             List<ServiceDefinition> now = new ArrayList<>();
-            latest.forEach((name, stored) -> stored.record().ifPresent(scheduled -> {
-                try {
-                    now.add(definition(name, scheduled).withFingerprint(Long.toString(stored.revision())));
-                } catch (RuntimeException | StackOverflowError e) { // written by another version, or by a client
-                    threads.failed("the definition of check " + name, "is skipped", e);
-                }
-            }));
+            latest.forEach((name, stored) -> stored.record()
+                    .filter(each -> each.nodes().contains(node))
+                    .ifPresent(scheduled -> {
+                        try {
+                            now.add(definition(name, scheduled).withFingerprint(Long.toString(stored.revision())));
+                        } catch (RuntimeException
+                                | StackOverflowError e) { // written by another version, or by a client
+                            threads.failed("the definition of check " + name, "is skipped", e);
+                        }
+                    }));
             read = latest;
             definitions = now;
         }
@@ -102,7 +109,9 @@ public final class ScheduledChecks implements DefinitionSource {
                             CheckDefinition.toJson(check.name(), checks.getJsonObject(check.name())),
                             author,
                             now,
-                            Optional.ofNullable(seals.get(check.name()))));
+                            Optional.ofNullable(seals.get(check.name())),
+                            check.nodes(),
+                            check.repairs()));
         }
         return all;
     }
@@ -162,17 +171,21 @@ public final class ScheduledChecks implements DefinitionSource {
                 .withRole(about.role(), about.cluster())
                 .withHost(about.host())
                 .withInterval(scheduled.interval(), ServiceDefinition.DEFAULT_ACTION_TIMEOUT, RETRIES);
-        var repairs = new RepeatedRepairs(threads::nowNanos);
+        CheckRunner runner = checkService.runner();
+        ObservingProbe probe = (now, timeout) -> asCheck(runner.observe(check, batch(scheduled, now)));
+        Optional<CheckRepair> action = check.action()
+                .map(any -> failure -> runner.actions()
+                        .run(check, batch(scheduled, runner.context().wall().get()), failure)
+                        .result());
         return new ServiceDefinition(
                 Level.CHECKS,
                 new LocalCheck(check.name(), node).name(),
                 service,
-                (now, timeout) -> finding(
-                        checkService.runner().run(check, batch(scheduled, now), repairs.isFailing() ? 0 : RETRIES),
-                        repairs),
+                probe,
                 Map.of(),
-                checkService.runner().longestRun(check),
-                "");
+                check.timeout().plus(MARGIN),
+                "",
+                Handling.ofCheck(action, check.repairs()));
     }
 
     private CheckBatch batch(ScheduledCheck scheduled, Instant now) {
@@ -189,16 +202,12 @@ public final class ScheduledChecks implements DefinitionSource {
                 List.of());
     }
 
-    private static Finding finding(CheckResult result, RepeatedRepairs repairs) {
-        if (result.isHealthy()) {
-            return repairs.passed(result.state() == CheckState.REPAIRED);
+    /** A check has one state for all failures. */
+    private static Observation asCheck(Observation found) {
+        if (found.isHealthy()) {
+            return Observation.HEALTHY;
         }
-        repairs.failed(result.action().isPresent(), result.exitCode().isPresent());
-        String why = result.reason().orElse("it failed")
-                + result.action().map(action -> "; its action: " + action).orElse("");
-        return switch (result.state()) {
-            case UNSUPPORTED, UNKNOWN, NOT_REACHED -> Finding.of(StateCode.UNKNOWN, why);
-            default -> Finding.of(StateCode.WRONG_ANSWER, why);
-        };
+        StateCode code = found.code() == StateCode.UNKNOWN ? StateCode.UNKNOWN : StateCode.WRONG_ANSWER;
+        return found.with(code, Optional.of(found.text()));
     }
 }

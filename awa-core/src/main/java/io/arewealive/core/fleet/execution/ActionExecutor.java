@@ -1,7 +1,5 @@
 package io.arewealive.core.fleet.execution;
 
-import io.arewealive.core.base.thread.ElasticExecutor;
-import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
@@ -10,19 +8,23 @@ import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.action.ActionEvents;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
-import io.arewealive.core.fleet.action.ActionType;
+import io.arewealive.core.fleet.action.ActionSteps;
 import io.arewealive.core.fleet.action.ActionsSnapshot;
+import io.arewealive.core.fleet.action.Step;
+import io.arewealive.core.fleet.probe.Background;
 import io.arewealive.core.fleet.registry.ActionRecords;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
+import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.rules.FleetView;
+import io.arewealive.core.fleet.rules.RepairRules;
 import io.arewealive.core.fleet.service.DesiredServiceState;
+import io.arewealive.core.fleet.service.ServiceAction;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
-import io.arewealive.core.records.StoredRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.kv.KvWrite;
-import io.arewealive.show.FailureText;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,9 +35,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,48 +46,39 @@ import org.jspecify.annotations.Nullable;
  * Runs the actions that are assigned to this node. An action starts when this node reads in its record that it is the one to run it, and
  * each attempt starts once. Therefore a lost response has no effect, and a restarted process does not run an attempt again.
  */
-public final class ActionExecutor implements AutoCloseable {
+public final class ActionExecutor {
 
-    private static final int MAX_RUNNING = 16;
+    public static final int MAX_RUNNING = 16;
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
-    private static final int MAX_MESSAGE_LENGTH = 500;
-    private static final Duration NEXT_PROBE_TIMEOUT = Duration.ofSeconds(15);
-    private static final long POLL_MILLIS = 100;
 
-    private final Threads threads;
     private final ControllerContext context;
     private final Function<String, Optional<ServiceDefinition>> definitions;
-    private final ThreadPoolExecutor updateThread;
-    private final ThreadPoolExecutor actionThreads;
+    private final Background background;
+    private final BiConsumer<String, Runnable> isolation;
+    private final AtomicBoolean isUpdateDue = new AtomicBoolean();
 
     // guarded by this
     private final Map<Long, ActionAttempt> attempts = new HashMap<>();
     private final Set<Long> writing = new HashSet<>();
 
+    /** The keys of the targets whose steps are running here. These outlast their action if the others have taken this node for lost. */
+    private final Set<String> busy = new HashSet<>();
+
     /**
      * Creates an executor, which starts actions after {@link #snapshotChanged}.
      *
      * @param definitions returns the definition of a service or an instance on this node, by its key
+     * @param isolation runs a named part of an update, so that its failure does not end the others
      */
     public ActionExecutor(
-            Threads threads, Function<String, Optional<ServiceDefinition>> definitions, ControllerContext context) {
-        this.threads = threads;
+            ControllerContext context,
+            Function<String, Optional<ServiceDefinition>> definitions,
+            Background background,
+            BiConsumer<String, Runnable> isolation) {
         this.context = context;
         this.definitions = definitions;
-        this.updateThread = new ThreadPoolExecutor(
-                1,
-                1,
-                IDLE_TIMEOUT.toSeconds(),
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(1),
-                threads.factory("awa-action-executor-" + threads.node()),
-                new ThreadPoolExecutor.DiscardPolicy()); // one queued update sees all changes
-        updateThread.allowCoreThreadTimeOut(true);
-        this.actionThreads = new ElasticExecutor(
-                threads.factory("awa-action-" + threads.node()),
-                MAX_RUNNING,
-                Integer.MAX_VALUE); // contains only actions assigned to this node, hardly more than it can run
+        this.background = background;
+        this.isolation = isolation;
     }
 
     /** An attempt to run an action on this node, and its outcome. */
@@ -93,6 +87,7 @@ public final class ActionExecutor implements AutoCloseable {
         private Optional<Action> next = Optional.empty();
         private Optional<ClusterEventDraft> notice = Optional.empty();
         private boolean isOver;
+        private volatile boolean hasRunCommand;
 
         private ActionAttempt(int attempt) {
             this.number = attempt;
@@ -102,11 +97,18 @@ public final class ActionExecutor implements AutoCloseable {
     /** Checks for actions to run. Returns immediately. Thread-safe. */
     public void snapshotChanged() {
         if (context.records().snapshot().hasAny(ActionRecords.ACTIONS)) {
-            updateThread.execute(this::update);
+            requestUpdate();
+        }
+    }
+
+    private void requestUpdate() {
+        if (!isUpdateDue.getAndSet(true)) { // one update sees all changes
+            Runnable unused = background.after(Duration.ZERO, this::update);
         }
     }
 
     private synchronized void update() {
+        isUpdateDue.set(false);
         NodeSnapshot snapshot = context.snapshot().get();
         ClusterStatus status = snapshot.status();
         RecordSnapshot all = context.records().snapshot();
@@ -122,7 +124,8 @@ public final class ActionExecutor implements AutoCloseable {
                 isolated(
                         next,
                         () -> write(records, next, next.isStuck() ? List.of(ActionEvents.failed(next)) : List.of()));
-            } else if (attempts.size() < MAX_RUNNING) {
+            } else if (attempts.size() < MAX_RUNNING
+                    && !busy.contains(next.order().key())) {
                 isolated(next, () -> claim(all, actions, next));
             }
         }
@@ -135,7 +138,7 @@ public final class ActionExecutor implements AutoCloseable {
 
     /** Runs the update of one action. Its failure is shown in the status, and the other actions continue. */
     private void isolated(Action action, Runnable part) {
-        threads.reportingFailures("the update of action " + action.id(), part).run();
+        isolation.accept("the update of action " + action.id(), part);
     }
 
     /**
@@ -172,9 +175,12 @@ public final class ActionExecutor implements AutoCloseable {
     private void startOrComplete(Action action, RegistrySnapshot records) {
         ActionAttempt step = attempts.get(action.id());
         if (step == null || step.number != action.progress().attempt()) {
+            if (!busy.add(action.order().key())) {
+                return;
+            }
             var begins = new ActionAttempt(action.progress().attempt());
             attempts.put(action.id(), begins);
-            actionThreads.execute(() -> run(action, begins));
+            run(action, begins, records);
         } else if (step.isOver) {
             if (step.next.isPresent()) {
                 write(records, step.next.get(), step.notice.stream().toList());
@@ -184,9 +190,56 @@ public final class ActionExecutor implements AutoCloseable {
         }
     }
 
-    private void run(Action action, ActionAttempt step) {
+    private void run(Action action, ActionAttempt step, RegistrySnapshot records) {
         long began = context.nanos().getAsLong();
-        Optional<String> problem = tryTo(action);
+        var unused = definitions
+                .apply(action.order().key())
+                .map(definition -> start(action, step, definition, environment(action, definition, records)))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.of(
+                        "this node no longer knows " + action.order().name())))
+                .thenAccept(problem -> ended(action, step, problem, began));
+    }
+
+    private CompletableFuture<Optional<String>> start(
+            Action action, ActionAttempt step, ServiceDefinition definition, Map<String, String> environment) {
+        var steps = new ActionSteps(definition, this::isServing);
+        Step first;
+        if (!action.options().isRepair()) {
+            first = steps.of(action.order(), context.nanos().getAsLong());
+        } else {
+            var view = new FleetView(
+                    context.records().snapshot(),
+                    context.snapshot().get(),
+                    context.wall().get());
+            first = new RepairRules(view)
+                    .forbidQueuedRestart(definition.key())
+                    .map(why -> Step.failed("it has not begun: " + why))
+                    .orElseGet(steps::ofRepair);
+        }
+        StepRunner.Commands commands = type -> {
+            if (action.options().isRepair()
+                    && !isStillStored(action)) { // nobody waits for it, so requests may have followed
+                throw new IllegalStateException("its node has lost contact with the cluster");
+            }
+            ServiceAction command = definition.actions().get(type.word());
+            if (command == null) {
+                throw new IllegalStateException("this node can no longer " + type.word() + " it");
+            }
+            Map<String, String> variables = new TreeMap<>(environment);
+            variables.put(ShellAction.ACTION_VARIABLE, type.word());
+            step.hasRunCommand = true;
+            command.run(variables);
+        };
+        return new StepRunner(
+                        background,
+                        context,
+                        definition.probe(),
+                        definition.service().timeout(),
+                        commands)
+                .start(first);
+    }
+
+    private void ended(Action action, ActionAttempt step, Optional<String> problem, long began) {
         synchronized (this) {
             step.next = problem.map(why -> action.failed(why, context.wall().get()));
             step.notice = Optional.of(step.next
@@ -197,62 +250,29 @@ public final class ActionExecutor implements AutoCloseable {
                                     Duration.ofNanos(context.nanos().getAsLong() - began)
                                             .toMillis())))));
             step.isOver = true;
+            busy.remove(action.order().key());
         }
-        updateThread.execute(this::update);
+        requestUpdate();
     }
 
-    /** Returns the reason of a failure. */
-    private Optional<String> tryTo(Action action) {
-        String key = action.order().key();
-        try {
-            ServiceDefinition definition = definitions
-                    .apply(key)
-                    .orElseThrow(() -> new IllegalStateException(
-                            "this node no longer knows " + action.order().name()));
-            awaitCounterpart(action);
-            new ActionSteps(definition, context).execute(action.order().type(), environment(action, definition));
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.of("the node was stopped while it ran");
-        } catch (Throwable e) { // thrown by the action
-            return Optional.of(FailureText.of(e, MAX_MESSAGE_LENGTH));
-        }
+    private boolean isStillStored(Action action) {
+        return context.hasQuorum()
+                && context.records()
+                        .snapshot()
+                        .find(ActionRecords.ACTIONS, ActionRecords.name(action.id()))
+                        .equals(Optional.of(action));
     }
 
-    /**
-     * Requires that the service which takes over is running. It may have been restarted a moment ago and not been probed since, so this
-     * waits up to 15 s for the next probe.
-     */
-    private void awaitCounterpart(Action action) throws InterruptedException {
-        if (action.order().type() != ActionType.DEMOTE
-                || action.order().counterpart().isEmpty()) {
-            return;
-        }
-        String other = action.order().counterpart().get();
-        long deadline = context.nanos().getAsLong() + NEXT_PROBE_TIMEOUT.toNanos();
-        while (!isRunning(action.order().level().key(other))) {
-            if (context.nanos().getAsLong() - deadline > 0) {
-                throw new IllegalStateException(
-                        other + " is not running, so " + action.order().name() + " keeps its role");
-            }
-            Thread.sleep(POLL_MILLIS);
-        }
-    }
-
-    private boolean isRunning(String key) {
-        RegistrySnapshot records = RegistrySnapshot.of(context.records().snapshot());
-        return Optional.ofNullable(records.states().get(key))
-                .flatMap(StoredRecord::record)
+    private boolean isServing(String key) {
+        return RegistrySnapshot.of(context.records().snapshot())
+                .state(key)
                 .filter(ServiceRecord::responds)
                 .isPresent();
     }
 
-    private Map<String, String> environment(Action action, ServiceDefinition definition) {
-        RegistrySnapshot records = RegistrySnapshot.of(context.records().snapshot());
+    private static Map<String, String> environment(
+            Action action, ServiceDefinition definition, RegistrySnapshot records) {
         return Map.of(
-                ShellAction.ACTION_VARIABLE,
-                action.order().type().word(),
                 "AWA_ACTION_ID",
                 Long.toString(action.id()),
                 "AWA_SERVICE",
@@ -288,10 +308,22 @@ public final class ActionExecutor implements AutoCloseable {
     }
 
     private void write(RegistrySnapshot records, Action next, List<ClusterEventDraft> notices) {
-        submit(
-                next.id(),
-                List.of(ActionRecords.ACTIONS.writeAt(revision(records, next), ActionRecords.name(next.id()), next)),
-                notices);
+        String name = ActionRecords.name(next.id());
+        long revision = revision(records, next);
+        if (!next.options().isRepair() || !next.isStuck()) {
+            submit(next.id(), List.of(ActionRecords.ACTIONS.writeAt(revision, name, next)), notices);
+            return;
+        }
+        String key = next.order().key();
+        List<KvWrite> writes = new ArrayList<>();
+        ActionAttempt attempt = attempts.get(next.id());
+        boolean isOnlyRestart =
+                records.restarts(key).filter(each -> each.series().count() == 1).isPresent();
+        if (attempt != null && attempt.isOver && !attempt.hasRunCommand && isOnlyRestart) { // so there was none
+            writes.add(new KvWrite.Unset(ServiceRecords.RESTARTS.key(key)));
+        }
+        writes.add(ActionRecords.ACTIONS.deleteAt(revision, name));
+        submit(next.id(), writes, notices);
     }
 
     private static long revision(RegistrySnapshot records, Action action) {
@@ -312,12 +344,5 @@ public final class ActionExecutor implements AutoCloseable {
 
     private synchronized void written(long id) {
         writing.remove(id);
-    }
-
-    /** Interrupts running actions. Other nodes treat their outcome as unknown. */
-    @Override
-    public void close() {
-        updateThread.shutdownNow();
-        actionThreads.shutdownNow();
     }
 }

@@ -67,7 +67,7 @@ public record ActionOperations(OperationContext context) {
                     .filter(order -> order.type() == ActionType.PROMOTE
                             && order.counterpart().isPresent())
                     .forEach(order -> rejectIf(rules.switchRefusal(order.key())));
-            long lastId = lastId(records);
+            long lastId = ActionRecords.lastId(records);
             List<Action> added = new ArrayList<>();
             for (ActionRequest request : requests) {
                 long id = lastId + added.size() + 1;
@@ -90,14 +90,6 @@ public record ActionOperations(OperationContext context) {
             return new Computed<>(
                     List.copyOf(added), new Change(writes, List.of(ActionEvents.requested(context.author(), added))));
         });
-    }
-
-    /** Returns the highest id so far. Records of actions count, too, so that one with a wrong id does not block new ones. */
-    private static long lastId(RecordSnapshot records) {
-        return records.all(ActionRecords.ACTIONS).keySet().stream()
-                .filter(name -> name.matches("[0-9]{1,18}"))
-                .mapToLong(Long::parseLong)
-                .reduce(records.find(ActionRecords.LAST_ID, "").orElse(0L), Math::max);
     }
 
     static void rejectIf(Optional<MasterRules.Objection> objection) {

@@ -120,6 +120,13 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
                 !steps.isEmpty()));
     }
 
+    /** Returns whether a service serves its clients, and no action is changing that. */
+    boolean isServing(ServiceStatus service) {
+        return page.state(Level.SERVICES.key(service.name()))
+                .filter(record -> record.responds() && record.code() == service.code())
+                .isPresent();
+    }
+
     static boolean isMaster(ServiceStatus service) {
         return service.role().equals(ServiceInfo.MASTER);
     }

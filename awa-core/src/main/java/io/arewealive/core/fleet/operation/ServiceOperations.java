@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.operation;
 
+import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.action.ActionOptions;
@@ -10,7 +11,7 @@ import io.arewealive.core.fleet.action.MasterRules;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.service.Level;
-import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.ServiceEvents;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
@@ -22,6 +23,7 @@ import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,8 +90,7 @@ public record ServiceOperations(OperationContext context) {
                     String.join(", ", masters) + " are masters; name the slave that is to replace one of them");
         }
         ServiceStatus slave = selected.stream()
-                .filter(service ->
-                        !ActionSequences.isMaster(service) && ServiceRecord.responds(service.code(), service.problem()))
+                .filter(service -> !ActionSequences.isMaster(service) && sequences.isServing(service))
                 .filter(service -> sequences.can(Level.SERVICES, ActionType.PROMOTE, service.name()))
                 .findFirst()
                 .orElseThrow(() -> new RejectedException("none of "
@@ -167,8 +168,15 @@ public record ServiceOperations(OperationContext context) {
     }
 
     /** Rejects a request if no target supports the action. */
-    private static void requireAble(Level level, ActionType type, List<String> unable, int all) {
+    private void requireAble(Level level, ActionType type, List<String> unable, int all) {
         if (unable.size() == all) {
+            context.registry()
+                    .packageOf(level.key(unable.get(0)))
+                    .filter(any -> type.expectsRunning() || type.expectsStopped())
+                    .ifPresent(name -> {
+                        throw new RejectedException(unable.get(0) + " is run by the package " + name
+                                + "; start, stop or move that package instead");
+                    });
             throw new RejectedException("no node can " + type.word() + " " + String.join(", ", unable) + "; set awa."
                     + level.word() + "." + unable.get(0) + "." + type.word()
                     + " in the settings of a node, and restart that node");
@@ -192,15 +200,35 @@ public record ServiceOperations(OperationContext context) {
                 new KvWrite.Set(ServiceRecords.DEFINITIONS.key(name), ServiceRecords.DEFINITIONS.write(stored), 0)));
     }
 
-    /** Deletes a service that is in no node's settings. */
+    /** Deletes a service that is in no node's settings, with the role that is remembered for it. */
     public void delete(String name) {
+        String key = Level.SERVICES.key(name);
         context.require(records -> {
+            RegistrySnapshot registry = RegistrySnapshot.of(records);
             long revision = records.revision(ServiceRecords.DEFINITIONS, name);
-            if (revision == 0) {
+            List<KvWrite> writes = new ArrayList<>();
+            List<ClusterEventDraft> events = new ArrayList<>();
+            if (revision != 0) {
+                writes.add(ServiceRecords.DEFINITIONS.deleteAt(revision, name));
+            }
+            boolean isMaster = registry.actionsSnapshot(
+                            context.status().get(), context.clock().get())
+                    .masterRules()
+                    .isMaster(key);
+            if (isMaster && (revision != 0 || !registry.isMonitorable(key))) { // other states are deleted automatically
+                writes.add(ServiceRecords.STATES.deleteAt(registry.stateRevision(key), key));
+                registry.state(key)
+                        .flatMap(record -> ServiceEvents.removed(key, record))
+                        .ifPresent(events::add);
+            }
+            if (!registry.isMonitorable(key) && registry.desiredRevision(key) != 0) {
+                writes.add(ServiceRecords.DESIRED_STATES.deleteAt(registry.desiredRevision(key), key));
+            }
+            if (writes.isEmpty()) {
                 throw new RejectedException("no service " + name
                         + " is in the store; to remove one from the settings of a node, edit these");
             }
-            return new Change(ServiceRecords.DEFINITIONS.deleteAt(revision, name));
+            return new Change(writes, events);
         });
     }
 

@@ -1,9 +1,11 @@
 package io.arewealive.core.fleet.operation;
 
+import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
+import java.util.Optional;
 
 /**
  * Selects the services or instances that a command applies to.
@@ -11,8 +13,9 @@ import io.arewealive.status.NodeStatus;
  * @param group a name, a cluster of services, a host, {@code local} for the host of the node that executes the command, or {@code all}
  * @param type a kind or a mode, or {@code all}
  * @param localHost the host of the node that executes the command
+ * @param localNode its name
  */
-public record TargetSelection(String group, String type, String localHost) {
+public record TargetSelection(String group, String type, String localHost, String localNode) {
 
     /** Selects everything. */
     public static final String ALL = "all";
@@ -28,12 +31,17 @@ public record TargetSelection(String group, String type, String localHost) {
                         .filter(node -> node.id().equals(status.viewerId()))
                         .map(NodeStatus::host)
                         .findFirst()
-                        .orElse(""));
+                        .orElse(""),
+                status.viewer());
     }
 
     /** Returns whether a service is selected. */
     public boolean matches(ServiceStatus service) {
-        return isIn(service.name(), service.cluster(), service.host()) && isOf(service.kind(), service.mode());
+        boolean isOnOwnLoopback = group.equals(LOCAL)
+                && ServiceHosts.isLoopback(service.host())
+                && service.node().equals(Optional.of(localNode));
+        return (isOnOwnLoopback || isIn(service.name(), service.cluster(), service.host()))
+                && isOf(service.kind(), service.mode());
     }
 
     /** Returns whether an instance is selected. */

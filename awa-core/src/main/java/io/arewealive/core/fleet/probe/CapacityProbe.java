@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that enough disk space, inodes or memory is free. */
-final class CapacityProbe implements Probe, ProbeContext.ContextAware {
+final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
 
     private static final String DEFAULT_MINIMUM = "10%";
     private static final int PERCENT = 100;

@@ -1,7 +1,9 @@
 package io.arewealive.core.fleet.probe;
 
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.security.ClientTls;
-import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -25,13 +27,13 @@ import java.util.stream.Stream;
  */
 record CertificateExpiry(Duration least, Optional<Path> trust) {
 
-    Finding check(Instant now, Certificate... chain) {
+    Observation check(Instant now, Certificate... chain) {
         List<X509Certificate> sent = Arrays.stream(chain)
                 .filter(X509Certificate.class::isInstance)
                 .map(X509Certificate.class::cast)
                 .toList();
         if (sent.isEmpty()) {
-            return Finding.RUNNING;
+            return Observation.HEALTHY;
         }
         X509Certificate own = sent.get(0);
         Instant limit = now.plus(least);
@@ -43,10 +45,12 @@ record CertificateExpiry(Duration least, Optional<Path> trust) {
         return Stream.concat(Stream.of(end(own)), issuer.stream())
                 .min(Comparator.naturalOrder())
                 .filter(end -> end.isBefore(limit))
-                .map(end -> Finding.of(
+                .map(end -> Observation.of(
                         end(own).isBefore(now) ? StateCode.WRONG_ANSWER : StateCode.CERTIFICATE_ENDS,
-                        "the certificate" + (end.equals(end(own)) ? "" : " of its issuer") + " is valid until " + end))
-                .orElse(Finding.RUNNING);
+                        "the certificate" + (end.equals(end(own)) ? "" : " of its issuer") + " is valid until " + end,
+                        Presence.SERVING,
+                        Evidence.ACTION))
+                .orElse(Observation.HEALTHY);
     }
 
     private static Optional<Instant> endOfIssuer(X509Certificate own, Collection<X509Certificate> candidates) {

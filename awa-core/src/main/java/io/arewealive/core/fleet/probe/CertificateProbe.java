@@ -1,7 +1,8 @@
 package io.arewealive.core.fleet.probe;
 
 import io.arewealive.core.base.values.Units;
-import io.arewealive.heartbeat.Finding;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.part.PartSettings;
@@ -25,7 +26,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Checks how long the certificate of a TLS server remains valid. Does not verify who signed it. */
-final class CertificateProbe implements Probe {
+final class CertificateProbe implements ObservingProbe {
 
     private static final int HTTPS = 443;
     private static final Duration DEFAULT_MIN_VALIDITY = Duration.ofDays(14);
@@ -54,7 +55,12 @@ final class CertificateProbe implements Probe {
     }
 
     @Override
-    public Finding look(Instant now, Duration timeout) throws IOException, GeneralSecurityException {
+    public boolean examinesOwnHost() {
+        return ServiceHosts.isLoopback(host);
+    }
+
+    @Override
+    public Observation observe(Instant now, Duration timeout) throws IOException, GeneralSecurityException {
         int millis = Math.toIntExact(timeout.toMillis());
         SSLContext context = SSLContext.getInstance("TLS");
         var received = new TrustAllManager();

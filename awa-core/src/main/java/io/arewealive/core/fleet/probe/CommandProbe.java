@@ -1,5 +1,8 @@
 package io.arewealive.core.fleet.probe;
 
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.exec.Execution;
@@ -14,19 +17,23 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Runs a program that reports the state of the service with its exit code, like the plugins of Nagios ("Nagios Plugin API", Nagios Core 4
  * documentation).
  */
-public final class CommandProbe implements Probe, ProbeContext.ContextAware {
+public final class CommandProbe implements ObservingProbe, ProbeContext.ContextAware {
 
     private static final int WARNING = 1;
     private static final int CRITICAL = 2;
     private static final int UNKNOWN = 3;
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
+
+    /** A Nagios plugin reports this for a timeout or an error, too, so it does not show that the service is gone. */
+    private static final Pattern PLUGIN_FAILURE = Pattern.compile("([A-Z_]+ CRITICAL|CRITICAL -).*");
 
     private final String name;
     private final Function<Duration, ProgramCall> callFactory;
@@ -72,8 +79,8 @@ public final class CommandProbe implements Probe, ProbeContext.ContextAware {
     }
 
     @Override
-    public Finding look(Instant now, Duration timeout) throws InterruptedException {
-        return findingOf(run(timeout));
+    public Observation observe(Instant now, Duration timeout) throws InterruptedException {
+        return observationOf(run(timeout));
     }
 
     /** Runs the command as the status of a machine, which fails if that is stopped. One that is missing or does not finish tells nothing. */
@@ -85,31 +92,40 @@ public final class CommandProbe implements Probe, ProbeContext.ContextAware {
                 ? Finding.RUNNING
                 : new Finding(
                         hasAnswered ? StateCode.STOPPED : StateCode.UNKNOWN,
-                        findingOf(run).detail());
+                        observationOf(run).detail());
     }
 
     private Execution run(Duration timeout) throws InterruptedException {
         return exec.orElseThrow().runUnrecorded("service " + name, callFactory.apply(timeout));
     }
 
-    private static Finding findingOf(Execution run) {
+    private static Observation observationOf(Execution run) {
         if (run.outcome() == ExecutionOutcome.NOT_BEGUN) {
-            return Finding.of(StateCode.UNKNOWN, "the command cannot be started: " + run.err());
+            return Observation.unknown("the command cannot be started: " + run.err());
         }
         if (run.exitCode().isEmpty()) {
-            return Finding.of(StateCode.WRONG_ANSWER, firstLine(run).orElse("it did not finish"));
+            return Observation.of(
+                    StateCode.WRONG_ANSWER,
+                    firstLine(run).orElse("it did not finish"),
+                    Presence.SILENT,
+                    Evidence.RESTART);
         }
         int code = (int) run.exitCode().getAsLong();
+        String withCode =
+                "exit code " + code + firstLine(run).map(line -> ": " + line).orElse("");
         return switch (code) {
-            case 0 -> Finding.RUNNING;
-            case WARNING -> Finding.of(StateCode.DEGRADED, ended(code, run));
-            case CRITICAL -> Finding.of(StateCode.WRONG_ANSWER, ended(code, run));
-            case UNKNOWN -> Finding.of(StateCode.UNKNOWN, ended(code, run));
-            default ->
-                Finding.of(
+            case 0 -> Observation.HEALTHY;
+            case WARNING -> Observation.of(Finding.of(StateCode.DEGRADED, ended(code, run)));
+            case CRITICAL ->
+                Observation.of(
                         StateCode.WRONG_ANSWER,
-                        "exit code " + code
-                                + firstLine(run).map(line -> ": " + line).orElse(""));
+                        ended(code, run),
+                        PLUGIN_FAILURE.matcher(ended(code, run)).matches() ? Presence.UNKNOWN : Presence.ABSENT,
+                        Evidence.RESTART);
+            case UNKNOWN -> Observation.unknown(ended(code, run));
+            case NOT_EXECUTABLE, NOT_FOUND ->
+                Observation.of(StateCode.WRONG_ANSWER, withCode, Presence.UNKNOWN, Evidence.ONE_ACTION);
+            default -> Observation.of(StateCode.WRONG_ANSWER, withCode, Presence.ABSENT, Evidence.RESTART);
         };
     }
 

@@ -23,7 +23,7 @@ import java.util.Optional;
  * Checks whether a file exists or contains a text, like {@code file_exists} and {@code file_contains} of gossipcheck. Does not follow links
  * out of the allowed directories.
  */
-final class FileProbe implements Probe, ProbeContext.ContextAware {
+final class FileProbe implements HostProbe, ProbeContext.ContextAware {
 
     private static final int MAX_TEXT_BYTES = 16 << 10;
 

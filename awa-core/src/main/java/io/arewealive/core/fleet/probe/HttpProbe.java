@@ -4,35 +4,58 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.base.values.UrlHost;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.Presence;
+import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.security.ClientTls;
-import io.arewealive.heartbeat.Finding;
+import io.arewealive.core.security.InitException;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.part.PartSettings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Requests a page, and checks its status, its content and how long the certificate remains valid. */
-final class HttpProbe implements Probe {
+final class HttpProbe implements ObservingProbe {
 
     private static final int MAX_BYTES = 1 << 20;
     private static final int MIN_SUCCESS_STATUS = 200;
     private static final int MIN_ERROR_STATUS = 400;
+    private static final int MIN_SERVER_ERROR_STATUS = 500;
+
+    /** With these, a healthy server refuses this client. */
+    private static final Set<Integer> REFUSALS = Set.of(401, 407, 429);
+
+    /** With these, a healthy proxy reports the failure of the server behind it. */
+    private static final Set<Integer> OF_GATEWAY = Set.of(502, 504);
+
     private static final Duration DEFAULT_MIN_VALIDITY = Duration.ofDays(14);
 
     private final URI url;
@@ -40,6 +63,8 @@ final class HttpProbe implements Probe {
     private final Optional<String> expected;
     private final Duration minValidity;
     private final Optional<Path> trust;
+    private final Optional<String> address;
+    private final Optional<String> authorization;
 
     private HttpProbe(PartSettings settings) {
         url = settings.require("url", HttpProbe::url);
@@ -50,6 +75,10 @@ final class HttpProbe implements Probe {
         expected = settings.find("expect");
         minValidity = settings.find("certificate").map(Units::duration).orElse(DEFAULT_MIN_VALIDITY);
         trust = settings.find("trust").map(Path::of);
+        address = settings.find("address");
+        authorization = settings.find("user")
+                .map(user -> user + ":" + settings.find("password").orElse(""))
+                .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
     }
 
     private static URI url(String text) {
@@ -78,14 +107,75 @@ final class HttpProbe implements Probe {
     }
 
     @Override
-    public Finding look(Instant now, Duration timeout) throws IOException {
-        int millis = Math.toIntExact(timeout.toMillis());
-        var connection = (HttpURLConnection) url.toURL().openConnection();
-        if (trust.isPresent() && connection instanceof HttpsURLConnection https) {
-            SSLContext context = ClientTls.trustingSigned(
-                    trust.get(), InstantSource.fixed(now)); // read each time, because the file may have been renewed
-            https.setSSLSocketFactory(context.getSocketFactory());
+    public boolean examinesOwnHost() {
+        return ServiceHosts.isLoopback(host());
+    }
+
+    private String host() {
+        return address.orElseGet(() -> UrlHost.of(url).orElseThrow().name());
+    }
+
+    /** Like a client, this tries the further addresses of a name if one refuses the connection. */
+    @Override
+    public Observation observe(Instant now, Duration timeout) throws IOException {
+        SSLSocketFactory tls;
+        try {
+            tls = tls(now);
+        } catch (InitException e) {
+            return Observation.of(silent(), ProbeCalls.reason(e), Presence.UNKNOWN, Evidence.ACTION);
         }
+        int millis = Math.toIntExact(timeout.toMillis());
+        SocketException failure;
+        try {
+            return request(open(tls), now, millis);
+        } catch (ConnectException | NoRouteToHostException e) {
+            failure = e;
+        }
+        for (InetAddress further : furtherAddresses()) {
+            try {
+                return request(HttpRoute.open(url.toURL(), further, tls), now, millis);
+            } catch (SocketException e) {
+                failure.addSuppressed(e);
+            }
+        }
+        throw failure;
+    }
+
+    /** The file is read each time, because it may have been renewed. */
+    private @Nullable SSLSocketFactory tls(Instant now) {
+        if (!"https".equals(url.getScheme())) {
+            return null;
+        }
+        return trust.map(file ->
+                        ClientTls.trustingSigned(file, InstantSource.fixed(now)).getSocketFactory())
+                .orElseGet(HttpsURLConnection::getDefaultSSLSocketFactory);
+    }
+
+    private HttpURLConnection open(@Nullable SSLSocketFactory tls) throws IOException {
+        if (address.isPresent()) {
+            return HttpRoute.open(url.toURL(), InetAddress.getByName(address.get()), tls);
+        }
+        var connection = (HttpURLConnection) url.toURL().openConnection();
+        if (tls != null && connection instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(tls);
+        }
+        return connection;
+    }
+
+    private List<InetAddress> furtherAddresses() {
+        ProxySelector proxies = ProxySelector.getDefault();
+        if (address.isEmpty() && proxies != null && !proxies.select(url).equals(List.of(Proxy.NO_PROXY))) {
+            return List.of(); // it was the proxy that failed
+        }
+        try {
+            return Stream.of(InetAddress.getAllByName(host())).skip(1).toList();
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
+    }
+
+    private Observation request(HttpURLConnection connection, Instant now, int millis) throws IOException {
+        authorization.ifPresent(value -> connection.setRequestProperty("Authorization", value));
         connection.setConnectTimeout(millis);
         connection.setReadTimeout(millis);
         connection.setRequestProperty("Connection", "close"); // keep-alive would occupy a thread
@@ -99,15 +189,28 @@ final class HttpProbe implements Probe {
             if (statuses.isEmpty()
                     ? status < MIN_SUCCESS_STATUS || status >= MIN_ERROR_STATUS
                     : !statuses.contains(status)) {
-                return Finding.of(StateCode.WRONG_ANSWER, "it answered " + status);
+                return Observation.of(
+                        StateCode.WRONG_ANSWER, "it answered " + status, Presence.ANSWERING, evidenceOf(status));
             }
             if (expected.isPresent() && !contains(connection, expected.get())) {
-                return Finding.of(StateCode.WRONG_ANSWER, "its answer has no \"" + expected.get() + "\"");
+                return Observation.of(
+                        StateCode.WRONG_ANSWER,
+                        "its answer has no \"" + expected.get() + "\"",
+                        Presence.ANSWERING,
+                        Evidence.RESTART);
             }
             return new CertificateExpiry(minValidity, trust).check(now, certificates);
         } finally {
             connection.disconnect();
         }
+    }
+
+    /** Only an error of the server suggests that a restart helps. */
+    private static Evidence evidenceOf(int status) {
+        if (REFUSALS.contains(status)) {
+            return Evidence.NONE;
+        }
+        return status >= MIN_SERVER_ERROR_STATUS && !OF_GATEWAY.contains(status) ? Evidence.RESTART : Evidence.ACTION;
     }
 
     /** Stops at the first match, because an event stream has no end. */

@@ -1,11 +1,16 @@
 package io.arewealive.core.fleet.probe;
 
 import io.arewealive.core.base.values.LoginLimits;
-import io.arewealive.heartbeat.Finding;
+import io.arewealive.core.base.values.UrlHost;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.Presence;
+import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.part.PartSettings;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -14,9 +19,16 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Properties;
+import java.util.Set;
 
 /** Connects to a database with a JDBC driver on the class path, and executes a statement. */
-final class JdbcProbe implements Probe {
+final class JdbcProbe implements ObservingProbe {
+
+    /** The SQL states with which drivers report that no server has answered. */
+    private static final Set<String> NO_ANSWER = Set.of("08000", "08001", "08003", "08006", "08S01", "HYT00");
+
+    /** The error of MySQL and MariaDB for too many connections. It comes before the handshake, and so without an SQL state. */
+    private static final int TOO_MANY_CONNECTIONS = 1040;
 
     private final String url;
     private final Properties login = new Properties();
@@ -65,7 +77,12 @@ final class JdbcProbe implements Probe {
     }
 
     @Override
-    public Finding look(Instant now, Duration timeout) throws SQLException {
+    public boolean examinesOwnHost() {
+        return UrlHost.namesIn(url).filter(ServiceHosts::isLoopback).isPresent();
+    }
+
+    @Override
+    public Observation observe(Instant now, Duration timeout) throws SQLException {
         try (Connection connection = driver.connect(url, login)) {
             if (connection == null) {
                 throw new SQLException("the driver does not accept the URL");
@@ -73,15 +90,27 @@ final class JdbcProbe implements Probe {
             try (Statement statement = connection.createStatement()) {
                 statement.setQueryTimeout(Math.max(1, Math.toIntExact(timeout.toSeconds())));
                 statement.execute(query);
-                return Finding.RUNNING;
+                return Observation.HEALTHY;
             } catch (SQLException e) {
-                return Finding.of(StateCode.STATEMENT_FAILED, String.valueOf(e.getMessage()));
+                return Observation.of(
+                        StateCode.STATEMENT_FAILED,
+                        String.valueOf(e.getMessage()),
+                        Presence.ANSWERING,
+                        Evidence.RESTART);
             }
         } catch (SQLException e) {
-            if (String.valueOf(e.getSQLState()).matches("28...|57P03")) { // a refused login, or a recovery
-                return Finding.of(silent(), TimedProbe.NO_REPAIR + ProbeScheduler.reason(e));
+            if (isRefusalOfServer(e)) {
+                return Observation.of(
+                        silent(), ProbeCalls.NO_RESTART + ProbeCalls.reason(e), Presence.ANSWERING, Evidence.NONE);
             }
             throw e;
         }
+    }
+
+    /** A server that refuses a login, has too many clients, or recovers, is running. */
+    private static boolean isRefusalOfServer(SQLException e) {
+        String state = e.getSQLState();
+        return e.getErrorCode() == TOO_MANY_CONNECTIONS
+                || (state != null && !NO_ANSWER.contains(state) && !ProbeCalls.isCausedBy(e, IOException.class));
     }
 }

@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Checks that the load of the host, the error of its clock, or the heap of the node's JVM does not exceed a limit. */
-final class LoadProbe implements Probe, ProbeContext.ContextAware {
+final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
 
     private static final int PERCENT = 100;
     private static final int MAX_LOAD = 10_000;

@@ -1,40 +1,112 @@
 package io.arewealive.core.fleet.probe;
 
+import io.arewealive.core.base.values.Units;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.show.FailureText;
+import java.io.EOFException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Calls probes, which may be faulty code of an application, so that the result can always be processed and stored. */
-final class ProbeCalls {
+public final class ProbeCalls {
+
+    /** Begins the detail of a failure that a restart would not end. Nodes of earlier versions rely on these words. */
+    static final String NO_RESTART = "it needs no restart: ";
 
     private static final int MAX_DETAIL_LENGTH = 4 << 10;
+    private static final int MAX_MESSAGE_LENGTH = 200;
+    private static final int MAX_CAUSES = 10;
+    private static final List<Class<? extends Throwable>> BROKEN_CONNECTION = List.of(
+            SocketException.class,
+            InterruptedIOException.class,
+            EOFException.class,
+            SQLTimeoutException.class,
+            TimeoutException.class);
 
     private ProbeCalls() {}
 
     /** Runs a probe on this thread. Any exception means that the service does not respond. */
-    static Finding run(Probe probe, Instant now, Duration timeout) {
+    public static Observation run(Probe probe, Instant now, Duration timeout) {
         try {
-            Finding finding = probe.look(now, timeout);
-            if (finding == null || finding.code() == null) {
-                return Finding.of(StateCode.UNKNOWN, "its probe returned no state");
-            }
-            Optional<String> detail = Objects.requireNonNullElse(finding.detail(), Optional.empty());
-            return new Finding(finding.code(), detail.map(ProbeCalls::shortened));
+            Observation found = probe instanceof ObservingProbe own
+                    ? own.observe(now, timeout)
+                    : converted(probe.look(now, timeout));
+            return found.with(found.code(), found.detail().map(text -> shortened(text, MAX_DETAIL_LENGTH)));
         } catch (Throwable e) {
-            return Finding.of(silent(probe), ProbeScheduler.reason(e));
+            return failed(probe, e);
         }
     }
 
-    private static String shortened(String detail) {
-        return detail.length() > MAX_DETAIL_LENGTH ? detail.substring(0, MAX_DETAIL_LENGTH) + "…" : detail;
+    private static Observation converted(@Nullable Finding finding) {
+        if (finding == null || finding.code() == null) {
+            return Observation.unknown("its probe returned no state");
+        }
+        return Observation.of(
+                new Finding(finding.code(), Objects.requireNonNullElse(finding.detail(), Optional.empty())));
+    }
+
+    /** Returns the result of a probe that has exceeded its time. */
+    public static Observation timedOut(Probe probe, Duration timeout) {
+        return noResponse(probe, "no answer within " + Units.format(timeout), Presence.SILENT, Evidence.RESTART);
+    }
+
+    /** Only a broken connection suggests a restart. That would mend neither a name, a route or a certificate, nor a fault of the probe. */
+    private static Observation failed(Probe probe, Throwable e) {
+        if (isCausedBy(e, ConnectException.class)) {
+            return noResponse(probe, reason(e), Presence.REFUSED, Evidence.RESTART);
+        }
+        if (BROKEN_CONNECTION.stream().anyMatch(type -> isCausedBy(e, type))
+                && !isCausedBy(e, NoRouteToHostException.class)) {
+            return noResponse(probe, reason(e), Presence.SILENT, Evidence.RESTART);
+        }
+        Presence presence = isCausedBy(e, SSLException.class) ? Presence.ANSWERING : Presence.SILENT;
+        return noResponse(probe, reason(e), presence, Evidence.ACTION);
+    }
+
+    private static Observation noResponse(Probe probe, String why, Presence presence, Evidence evidence) {
+        StateCode code = silent(probe);
+        return code == StateCode.UNKNOWN ? Observation.unknown(why) : Observation.of(code, why, presence, evidence);
+    }
+
+    static boolean isCausedBy(Throwable e, Class<? extends Throwable> type) {
+        return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(type::isInstance);
+    }
+
+    /** Returns the message of an exception in one line for people. */
+    static String reason(Throwable e) {
+        if (e instanceof UnknownHostException && !String.valueOf(e.getMessage()).contains(" ")) {
+            return "the name " + e.getMessage() + " is not known"; // the message of Java is only the name
+        }
+        String message = FailureText.of(e);
+        return shortened(message.lines().findFirst().orElse(message).strip(), MAX_MESSAGE_LENGTH);
+    }
+
+    private static String shortened(String text, int length) {
+        return text.length() > length ? text.substring(0, length) + "…" : text;
     }
 
     /** Returns the state of a service that does not respond; the default if the probe cannot name it. */
-    static StateCode silent(Probe probe) {
+    private static StateCode silent(Probe probe) {
         try {
             return Objects.requireNonNullElse(probe.silent(), StateCode.SILENT);
         } catch (Throwable e) {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks whether a program is running on the host of the node, by its path or name, its command line, or both. */
-final class ProcessProbe implements Probe {
+final class ProcessProbe implements HostProbe {
 
     private static final Path PROC = Path.of("/proc");
     private static final int MAX_FIRST_LINE_LENGTH = 256; // as the kernel reads it
@@ -105,10 +105,15 @@ final class ProcessProbe implements Probe {
 
     private static boolean isProgram(ProcessHandle process, String program, String real) {
         String line = commandLine(process);
-        return Stream.concat(process.info().command().stream(), Stream.of(first(line)))
+        return Stream.concat(process.info().command().map(ProcessProbe::formerPath).stream(), Stream.of(first(line)))
                         .anyMatch(command -> isCalled(command, program, real))
                 || isScript(process, program, real)
                 || hasTitle(process, line, program);
+    }
+
+    /** Linux marks the executable of a process when an update has replaced the file. RPM renames it first. */
+    private static String formerPath(String executable) {
+        return executable.replaceFirst("(;\\p{XDigit}+)? \\(deleted\\)$", "");
     }
 
     /** The executable of another user's process is hidden, and a title such as "nginx: master process" lacks the directory. */

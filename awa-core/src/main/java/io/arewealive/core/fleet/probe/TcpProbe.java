@@ -2,7 +2,10 @@ package io.arewealive.core.fleet.probe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arewealive.heartbeat.Finding;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.Presence;
+import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
@@ -19,13 +22,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Connects to a port; can also send a line and check the response. */
-final class TcpProbe implements Probe {
+public final class TcpProbe implements ObservingProbe {
 
     private static final int SSH = 22;
     private static final int MAX_BYTES = 64 << 10;
     private static final int MAX_QUOTED = 60;
+    private static final String PONG = "+PONG";
+
+    /** How Redis and memcached refuse a connection. */
+    private static final Pattern TOO_MANY_CLIENTS =
+            Pattern.compile("-ERR max number of clients|ERROR Too many open connections");
 
     private final String host;
     private final int port;
@@ -43,7 +52,7 @@ final class TcpProbe implements Probe {
     }
 
     /** Creates a probe that checks the banner of the SSH server at an address. */
-    static Probe ssh(String host) {
+    public static Probe ssh(String host) {
         return ssh(host, SSH);
     }
 
@@ -112,8 +121,7 @@ final class TcpProbe implements Probe {
         @Override
         public Probe create(PartSettings settings) {
             int port = settings.find("port").map(Integer::parseInt).orElse(6_379);
-            return new TcpProbe(
-                    host(settings), port, Optional.of("PING"), List.of("+PONG", "-NOAUTH"), StateCode.SILENT);
+            return new TcpProbe(host(settings), port, Optional.of("PING"), List.of(PONG, "-NOAUTH"), StateCode.SILENT);
         }
     }
 
@@ -123,7 +131,12 @@ final class TcpProbe implements Probe {
     }
 
     @Override
-    public Finding look(Instant now, Duration timeout) throws IOException {
+    public boolean examinesOwnHost() {
+        return ServiceHosts.isLoopback(host);
+    }
+
+    @Override
+    public Observation observe(Instant now, Duration timeout) throws IOException {
         InetAddress[] addresses;
         try {
             addresses = InetAddress.getAllByName(host);
@@ -141,21 +154,21 @@ final class TcpProbe implements Probe {
         }
     }
 
-    private Finding probe(InetSocketAddress address, int millis) throws IOException {
+    private Observation probe(InetSocketAddress address, int millis) throws IOException {
         try (var socket = new Socket()) {
             socket.connect(address, millis);
             if (send.isEmpty() && expected.isEmpty()) {
-                return Finding.RUNNING;
+                return Observation.HEALTHY;
             }
             socket.setSoTimeout(millis);
             if (send.isPresent()) {
                 socket.getOutputStream().write((send.get() + "\r\n").getBytes(UTF_8));
             }
-            return expected.isEmpty() ? Finding.RUNNING : readResponse(socket.getInputStream());
+            return expected.isEmpty() ? Observation.HEALTHY : readResponse(socket.getInputStream());
         }
     }
 
-    private Finding readResponse(InputStream in) throws IOException {
+    private Observation readResponse(InputStream in) throws IOException {
         var received = new ByteArrayOutputStream();
         byte[] buffer = new byte[1_024];
         while (received.size() < MAX_BYTES) {
@@ -166,17 +179,29 @@ final class TcpProbe implements Probe {
             received.write(buffer, 0, read);
             String text = received.toString(UTF_8);
             if (expected.stream().anyMatch(text::contains)) {
-                return Finding.RUNNING;
+                return Observation.HEALTHY;
             } else if (text.startsWith("-LOADING ")) {
-                return Finding.of(silent, TimedProbe.NO_REPAIR + "it is loading its data");
+                return Observation.of(
+                        silent, ProbeCalls.NO_RESTART + "it is loading its data", Presence.ANSWERING, Evidence.NONE);
+            } else if (TOO_MANY_CLIENTS.matcher(text).lookingAt()) {
+                return Observation.of(
+                        StateCode.WRONG_ANSWER,
+                        ProbeCalls.NO_RESTART + "it has too many clients",
+                        Presence.ANSWERING,
+                        Evidence.NONE);
+            } else if (text.startsWith("-") && text.endsWith("\n") && expected.contains(PONG)) {
+                break; // an error of Redis, which keeps the connection open
             }
         }
         String text = received.toString(UTF_8).lines().findFirst().orElse("");
-        return Finding.of(
+        boolean isRedisError = expected.contains(PONG) && text.startsWith("-"); // as for a full disk or a lost master
+        return Observation.of(
                 StateCode.WRONG_ANSWER,
                 text.isEmpty()
                         ? "it closed the connection without a response"
                         : "it responded \"" + text.substring(0, Math.min(text.length(), MAX_QUOTED)) + "\", not \""
-                                + String.join("\" or \"", expected) + "\"");
+                                + String.join("\" or \"", expected) + "\"",
+                Presence.ANSWERING,
+                isRedisError ? Evidence.ACTION : Evidence.RESTART);
     }
 }

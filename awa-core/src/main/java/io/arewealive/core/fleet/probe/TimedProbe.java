@@ -1,51 +1,57 @@
 package io.arewealive.core.fleet.probe;
 
-import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.base.values.Units;
-import io.arewealive.heartbeat.Finding;
+import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.heartbeat.Probe;
-import io.arewealive.heartbeat.StateCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
-/** Runs a probe with a time limit that holds whatever the probe does. */
+/** Runs a probe on another thread, with a time limit that holds whatever the probe does. */
 public final class TimedProbe {
-
-    /** Begins the detail of a failure that a restart would not end, or would even prolong. It is an alert, but causes no repair. */
-    public static final String NO_REPAIR = "it needs no restart: ";
 
     private TimedProbe() {}
 
-    /** Runs a probe on a new thread. */
-    public static void onNewThread(Runnable task) {
-        Threads.helper(Thread.currentThread().getName() + "-probe", task).start();
+    /** Starts a probe, and returns its result, which is never an exception. The probe is interrupted when that is complete or cancelled. */
+    public static CompletableFuture<Observation> start(
+            Background background, Probe probe, Instant now, Duration timeout) {
+        var result = new CompletableFuture<Observation>();
+        var call = new FutureTask<>(() -> ProbeCalls.run(probe, now, timeout));
+        Runnable cancelTimer = background.after(timeout, () -> result.complete(ProbeCalls.timedOut(probe, timeout)));
+        var unused = result.whenComplete((any, cancelled) -> {
+            cancelTimer.run();
+            call.cancel(true);
+        });
+        try {
+            background.execute(() -> runAndComplete(call, result));
+        } catch (RejectedExecutionException e) {
+            result.complete(Observation.unknown("too many other probes hang"));
+        }
+        return result;
     }
 
-    /**
-     * Runs a probe on another thread, and interrupts it when the time limit is exceeded. Any exception means that the service does not
-     * respond.
-     */
-    public static Finding run(Executor threads, Probe probe, Instant now, Duration timeout)
-            throws InterruptedException {
-        var task = new FutureTask<Finding>(() -> ProbeCalls.run(probe, now, timeout));
+    private static void runAndComplete(FutureTask<Observation> call, CompletableFuture<Observation> result) {
+        call.run();
         try {
-            threads.execute(task);
-            return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            result.complete(call.get());
+        } catch (CancellationException | ExecutionException | InterruptedException e) {
+            result.complete(Observation.unknown("the probe was cancelled"));
+        }
+    }
+
+    /** Runs a probe, and waits for its result. */
+    public static Observation run(Background background, Probe probe, Instant now, Duration timeout)
+            throws InterruptedException {
+        CompletableFuture<Observation> result = start(background, probe, now, timeout);
+        try {
+            return result.get();
         } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            return Finding.of(ProbeCalls.silent(probe), ProbeScheduler.reason(cause));
-        } catch (RejectedExecutionException e) {
-            return Finding.of(StateCode.UNKNOWN, "too many other probes hang");
-        } catch (TimeoutException e) {
-            return Finding.of(ProbeCalls.silent(probe), "no answer within " + Units.format(timeout));
+            throw new IllegalStateException(e);
         } finally {
-            task.cancel(true);
+            result.cancel(true);
         }
     }
 }

@@ -1,3 +1,3 @@
-/** Probes that determine the state of services, and their scheduling. */
+/** Probes that determine the state of services. */
 @org.jspecify.annotations.NullMarked
 package io.arewealive.core.fleet.probe;

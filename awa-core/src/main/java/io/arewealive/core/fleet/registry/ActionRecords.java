@@ -10,6 +10,7 @@ import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.records.RecordBuilder;
 import io.arewealive.core.records.RecordFields;
+import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import java.time.Instant;
@@ -33,6 +34,14 @@ public final class ActionRecords {
         return Long.toString(id);
     }
 
+    /** Returns the highest id so far. Records of actions count, too, so that one with a wrong id does not block new ones. */
+    public static long lastId(RecordSnapshot records) {
+        return records.all(ACTIONS).keySet().stream()
+                .filter(name -> name.matches("[0-9]{1,18}"))
+                .mapToLong(Long::parseLong)
+                .reduce(records.find(LAST_ID, "").orElse(0L), Math::max);
+    }
+
     private static void write(Action action, RecordBuilder fields) {
         ActionOrder order = action.order();
         ActionProgress progress = action.progress();
@@ -44,6 +53,7 @@ public final class ActionRecords {
                                 .put("instead", order.counterpart()))
                 .put("retries", action.options().retries())
                 .put("idempotent", action.options().idempotent())
+                .putIfSet("repair", action.options().isRepair())
                 .put("author", action.author())
                 .put("state", progress.state())
                 .put("since", progress.since())
@@ -84,7 +94,11 @@ public final class ActionRecords {
                         .map(when -> new ActionCondition(
                                 level(when.text("type")), when.text("ip"), when.text("state"), when.findText("name"))),
                 fields.findNumber("after"),
-                new ActionOptions(fields.findTime("expires"), fields.integer("retries"), fields.flag("idempotent")),
+                new ActionOptions(
+                        fields.findTime("expires"),
+                        fields.integer("retries"),
+                        fields.flag("idempotent"),
+                        fields.flag("repair", false)),
                 fields.text("author"),
                 new ActionProgress(
                         fields.word("state", ActionState.class),

@@ -5,6 +5,8 @@ import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
+import io.arewealive.core.fleet.service.Observation.Presence;
+import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.core.records.StoredRecord;
@@ -24,12 +26,7 @@ import java.util.stream.Stream;
 public final class AlertSuppression {
 
     private static final Duration REBOOT = Duration.ofMinutes(2);
-    private static final Set<StateCode> ANSWERS = Set.of(
-            StateCode.RUNNING,
-            StateCode.CERTIFICATE_ENDS,
-            StateCode.WRONG_ANSWER,
-            StateCode.REFUSED,
-            StateCode.STATEMENT_FAILED);
+    private static final Set<Presence> ANSWERS = Set.of(Presence.SERVING, Presence.ANSWERING, Presence.REFUSED);
 
     private AlertSuppression() {}
 
@@ -41,20 +38,15 @@ public final class AlertSuppression {
      */
     public static Optional<String> findCause(
             String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
-        DesiredServiceState desired = snapshot.desiredState(key);
-        return desired.maintenanceAt(now)
-                .map(rest ->
-                        "in maintenance until " + rest.until() + (rest.reason().isEmpty() ? "" : ": " + rest.reason()))
-                .or(() -> runningAction(key, snapshot)
-                        .filter(action -> !action.isRepeatedStart())
-                        .map(action -> "action " + action.id() + " is running: "
-                                + action.order().text()))
-                .or(() -> desired.stopped() ? Optional.of("it was stopped by an action") : Optional.empty())
-                .or(() -> desired.acknowledgement()
+        return intent(key, snapshot, now)
+                .or(() -> snapshot.desiredState(key)
+                        .acknowledgement()
                         .filter(seen -> since(key, snapshot).equals(Optional.of(seen.since())))
                         .map(seen -> "acknowledged by " + seen.by()))
                 .or(() -> Level.of(key) == Level.SERVICES ? instance(host, snapshot) : Optional.empty())
-                .or(() -> Level.of(key) == Level.CHECKS ? failedDependencyOf(key, snapshot) : Optional.empty())
+                .or(() -> Level.of(key) == Level.CHECKS
+                        ? failedDependencyOf(key, snapshot).or(() -> ofRepairedService(key, snapshot, now))
+                        : Optional.empty())
                 .or(() -> Level.of(key) == Level.CHECKS
                         ? status.nodes().stream()
                                 .filter(node ->
@@ -64,21 +56,43 @@ public final class AlertSuppression {
                         : node(host, snapshot, status, now).or(() -> probers(key, host, snapshot, status)));
     }
 
-    private static Optional<Instant> since(String key, RegistrySnapshot snapshot) {
-        return record(key, snapshot).map(ServiceRecord::since);
+    /** Returns why a target need not run now. */
+    private static Optional<String> intent(String key, RegistrySnapshot snapshot, Instant now) {
+        DesiredServiceState desired = snapshot.desiredState(key);
+        return desired.maintenanceAt(now)
+                .map(rest ->
+                        "in maintenance until " + rest.until() + (rest.reason().isEmpty() ? "" : ": " + rest.reason()))
+                .or(() -> runningAction(key, snapshot)
+                        .filter(action -> !action.followsFailure())
+                        .map(action -> "action " + action.id() + " is running: "
+                                + action.order().text()))
+                .or(() -> desired.stopped() ? Optional.of("it was stopped by an action") : Optional.empty())
+                .or(() -> snapshot.packageOf(key).stream()
+                        .flatMap(name -> snapshot.idlePackages().getOrDefault(name, List.of()).stream())
+                        .filter(idle -> idle.until().isAfter(now))
+                        .map(IdlePackage::cause)
+                        .findFirst());
     }
 
-    private static Optional<ServiceRecord> record(String key, RegistrySnapshot snapshot) {
-        return Optional.ofNullable(snapshot.states().get(key)).flatMap(StoredRecord::record);
+    private static Optional<String> ofRepairedService(String key, RegistrySnapshot snapshot, Instant now) {
+        return Optional.ofNullable(snapshot.checks().get(LocalCheck.of(key).check()))
+                .flatMap(StoredRecord::record)
+                .flatMap(ScheduledCheck::repairs)
+                .flatMap(name ->
+                        intent(Level.SERVICES.key(name), snapshot, now).map(why -> "service " + name + ": " + why));
+    }
+
+    private static Optional<Instant> since(String key, RegistrySnapshot snapshot) {
+        return snapshot.state(key).map(ServiceRecord::since);
     }
 
     /** Returns the cause if the check that this one depends on fails on the same node. */
     private static Optional<String> failedDependencyOf(String key, RegistrySnapshot snapshot) {
         String node = LocalCheck.of(key).node();
-        return record(key, snapshot)
+        return snapshot.state(key)
                 .map(record -> record.info().cluster())
                 .filter(depends -> !depends.isEmpty())
-                .filter(depends -> record(new LocalCheck(depends, node).key(), snapshot)
+                .filter(depends -> snapshot.state(new LocalCheck(depends, node).key())
                         .filter(other -> ServiceRecord.isFailedCheck(other.code()))
                         .isPresent())
                 .map(AlertSuppression::failedDependency);
@@ -138,7 +152,7 @@ public final class AlertSuppression {
                         : OfflineReason.of(node.reason()) == OfflineReason.DID_NOT_RETURN);
     }
 
-    /** Returns whether an online node gets an answer from a service or machine on this host. */
+    /** Returns whether an online node gets an answer from a service or machine on this host, even a refusal. */
     private static boolean answers(String host, RegistrySnapshot snapshot, ClusterStatus status) {
         return status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE)
@@ -146,8 +160,8 @@ public final class AlertSuppression {
                         Stream.ofNullable(snapshot.probers().get(node.id().toString())))
                 .flatMap(stored -> stored.record().stream())
                 .flatMap(prober -> prober.services().stream())
-                .flatMap(key -> record(key, snapshot).stream())
-                .anyMatch(record -> record.info().host().equalsIgnoreCase(host) && ANSWERS.contains(record.code()));
+                .flatMap(key -> snapshot.state(key).stream())
+                .anyMatch(record -> record.info().host().equalsIgnoreCase(host) && ANSWERS.contains(record.presence()));
     }
 
     /** Returns the cause if all nodes that have the service are in maintenance, and either it is local to them, or none of them probes it. */

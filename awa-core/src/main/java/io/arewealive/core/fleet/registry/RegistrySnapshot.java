@@ -7,6 +7,7 @@ import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
 import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.RestartRecord;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.core.records.RecordSnapshot;
@@ -26,7 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The records of monitoring at one moment. Immutable.
@@ -36,13 +39,17 @@ import java.util.stream.Collectors;
  * @param probers the nodes that can monitor something, by their ids
  * @param checks the scheduled checks, by name
  * @param actions the actions that have not been completed, by id
+ * @param restarts the automatic restarts of services, by key
+ * @param idlePackages why the packages that run services are idle, by the name of the package
  */
 public record RegistrySnapshot(
         SortedMap<String, StoredRecord<ServiceRecord>> states,
         SortedMap<String, StoredRecord<DesiredServiceState>> desiredStates,
         SortedMap<String, StoredRecord<Prober>> probers,
         SortedMap<String, StoredRecord<ScheduledCheck>> checks,
-        SortedMap<Long, StoredRecord<Action>> actions) {
+        SortedMap<Long, StoredRecord<Action>> actions,
+        SortedMap<String, StoredRecord<RestartRecord>> restarts,
+        Map<String, List<IdlePackage>> idlePackages) {
 
     /** Returns the records of monitoring in this snapshot. */
     public static RegistrySnapshot of(RecordSnapshot records) {
@@ -63,12 +70,19 @@ public record RegistrySnapshot(
         records.all(ActionRecords.ACTIONS)
                 .values()
                 .forEach(stored -> stored.record().ifPresent(action -> actions.put(action.id(), stored)));
+        Map<String, List<IdlePackage>> idle = new HashMap<>();
+        records.all(ServiceRecords.PROBERS).values().stream()
+                .flatMap(stored -> stored.record().flatMap(Prober::bindings).stream())
+                .flatMap(bindings -> bindings.packages().values().stream())
+                .forEach(name -> idle.computeIfAbsent(name, same -> IdlePackage.of(name, records)));
         return new RegistrySnapshot(
                 states,
                 records.all(ServiceRecords.DESIRED_STATES),
                 records.all(ServiceRecords.PROBERS),
                 records.all(ServiceRecords.CHECKS),
-                actions);
+                actions,
+                records.all(ServiceRecords.RESTARTS),
+                idle);
     }
 
     /** Returns whether there are no monitored resources, scheduled checks and actions. */
@@ -76,23 +90,68 @@ public record RegistrySnapshot(
         return states.isEmpty() && checks.isEmpty() && actions.isEmpty();
     }
 
-    /** Returns the keys of all scheduled checks on all nodes. The set is modifiable. */
+    /** Returns the keys of all scheduled checks on the nodes that run them. The set is modifiable. */
     public Set<String> scheduledCheckKeys(ClusterStatus status) {
         return checks.keySet().stream()
                 .flatMap(check -> status.nodes().stream().map(node -> new LocalCheck(check, node.name()).key()))
+                .filter(this::isScheduledOrNoCheck)
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Returns false for a check that is no longer scheduled; its states are deleted a moment later. */
     boolean isScheduledOrNoCheck(String key) {
         return Level.of(key) != Level.CHECKS
-                || checks.containsKey(LocalCheck.of(key).check());
+                || Optional.ofNullable(checks.get(LocalCheck.of(key).check()))
+                        .filter(stored -> stored.record().stream()
+                                .allMatch(check -> check.nodes()
+                                        .contains(LocalCheck.of(key).node())))
+                        .isPresent();
+    }
+
+    public Optional<ServiceRecord> state(String key) {
+        return Optional.ofNullable(states.get(key)).flatMap(StoredRecord::record);
+    }
+
+    public long stateRevision(String key) {
+        return Optional.ofNullable(states.get(key)).map(StoredRecord::revision).orElse(0L);
+    }
+
+    public long desiredRevision(String key) {
+        return Optional.ofNullable(desiredStates.get(key))
+                .map(StoredRecord::revision)
+                .orElse(0L);
+    }
+
+    public Optional<RestartRecord> restarts(String key) {
+        return Optional.ofNullable(restarts.get(key)).flatMap(StoredRecord::record);
+    }
+
+    /** Returns whether a target was stopped on request, and has been found serving afterwards. */
+    public boolean hasRespondedSinceStop(String key) {
+        return desiredState(key).stopped()
+                && stateRevision(key) > desiredRevision(key)
+                && state(key).filter(ServiceRecord::responds).isPresent();
+    }
+
+    /** Returns the package that runs a service, according to any node. */
+    public Optional<String> packageOf(String key) {
+        return idlePackages.isEmpty()
+                ? Optional.empty()
+                : allProbers().stream()
+                        .flatMap(prober -> prober.bindings().stream())
+                        .flatMap(bindings ->
+                                Stream.ofNullable(bindings.packages().get(key)))
+                        .findFirst();
+    }
+
+    /** Returns the nodes that can monitor something, also those that are away. */
+    public List<Prober> allProbers() {
+        return probers.values().stream().flatMap(each -> each.record().stream()).toList();
     }
 
     /** Returns the nodes that can monitor something and are online, as observed by this node, which itself always counts. */
     public List<Prober> availableProbers(ClusterStatus status) {
-        return probers.values().stream()
-                .flatMap(each -> each.record().stream())
+        return allProbers().stream()
                 .filter(prober -> isAvailable(prober.node(), status))
                 .toList();
     }
@@ -104,22 +163,30 @@ public record RegistrySnapshot(
                 .anyMatch(state -> state == NodeState.ONLINE || id.equals(status.viewerId()));
     }
 
-    /** Returns when the next of the current maintenance windows ends; {@link Instant#MAX} if there is none. */
-    Instant nextMaintenanceEnd(Instant now) {
-        return desiredStates.values().stream()
-                .flatMap(read -> read.record().stream())
-                .flatMap(desired -> desired.maintenanceAt(now).stream())
-                .map(ResourceMaintenance::until)
+    /** Returns when the status next changes by time alone; {@link Instant#MAX} if it does not. */
+    Instant nextExpiry(Instant now) {
+        return Stream.of(
+                        desiredStates.values().stream()
+                                .flatMap(read -> read.record().flatMap(DesiredServiceState::maintenance).stream())
+                                .map(ResourceMaintenance::until),
+                        restarts.values().stream()
+                                .flatMap(read -> read.record().stream())
+                                .map(RestartRecord::shownUntil),
+                        idlePackages.values().stream().flatMap(List::stream).map(IdlePackage::until))
+                .flatMap(Function.identity())
+                .filter(now::isBefore)
                 .min(Comparator.naturalOrder())
                 .orElse(Instant.MAX);
     }
 
     /** Returns whether a resource exists, even if it has not been probed yet. */
     public boolean isKnown(String key) {
-        return states.containsKey(key)
-                || probers.values().stream()
-                        .flatMap(read -> read.record().stream())
-                        .anyMatch(prober -> prober.services().contains(key));
+        return states.containsKey(key) || isMonitorable(key);
+    }
+
+    /** Returns whether any node knows a target, even one that is away. */
+    public boolean isMonitorable(String key) {
+        return allProbers().stream().anyMatch(prober -> prober.services().contains(key));
     }
 
     /** Returns the state that operators want a resource to be in. */
@@ -131,8 +198,7 @@ public record RegistrySnapshot(
 
     /** Returns a write that replaces the desired state of a resource unless it has changed since this snapshot. */
     public KvWrite desiredStateWrite(String key, DesiredServiceState desired) {
-        StoredRecord<DesiredServiceState> stored = desiredStates.get(key);
-        return ServiceRecords.DESIRED_STATES.writeAt(stored == null ? 0 : stored.revision(), key, desired);
+        return ServiceRecords.DESIRED_STATES.writeAt(desiredRevision(key), key, desired);
     }
 
     /** The role that an action has given a service overrides the one in its settings. */
@@ -149,6 +215,7 @@ public record RegistrySnapshot(
         return new ActionsSnapshot(
                 readable,
                 availableProbers(status),
+                allProbers(),
                 known,
                 key -> desiredState(key).maintenanceAt(now).isPresent(),
                 key -> desiredState(key).stopped(),

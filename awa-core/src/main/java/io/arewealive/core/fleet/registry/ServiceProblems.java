@@ -3,6 +3,7 @@ package io.arewealive.core.fleet.registry;
 import io.arewealive.check.CheckStatus;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.MasterRules;
+import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;
@@ -57,11 +58,7 @@ public final class ServiceProblems {
                         judged(service.code(), service.previous(), service.cause()),
                         service.problem(),
                         service.cause(),
-                        service.node()
-                                .map(node -> "repair the cause on " + service.host() + ", where " + node
-                                        + " probes it; if it has commands to stop and start: "
-                                        + wording.name(Remedies.restart(service.name())))
-                                .orElse("start a node whose settings have awa.services." + service.name()))));
+                        remedy(service, wording))));
         sections.of(Section.INSTANCES).stream()
                 .filter(instance -> instance.code() != StateCode.RUNNING && instance.code() != StateCode.STOPPED)
                 .forEach(instance -> problems.add(problem(
@@ -99,6 +96,22 @@ public final class ServiceProblems {
         return shown == StateCode.STARTING && cause.isEmpty()
                 ? probed.filter(code -> code != StateCode.RUNNING).orElse(shown)
                 : shown;
+    }
+
+    private static String remedy(ServiceStatus service, Wording wording) {
+        if (service.node().isEmpty()) {
+            return "start a node whose settings have awa.services." + service.name()
+                    + (service.role().equals(ServiceInfo.MASTER)
+                            ? "; if this master is gone for good: "
+                                    + wording.name(Remedies.deleteService(service.name()))
+                            : "");
+        }
+        String node = service.node().get();
+        return "repair the cause on "
+                + (ServiceHosts.isLoopback(service.host()) ? node : service.host() + ", where " + node + " probes it")
+                + (service.actions().contains(ActionType.RESTART.word())
+                        ? "; to restart it: " + wording.name(Remedies.restart(service.name()))
+                        : "");
     }
 
     private static String remedy(CheckStatus check, Wording wording) {

@@ -4,21 +4,31 @@ import io.arewealive.check.CheckSeal;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.DesiredServiceState.Acknowledgement;
 import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.NodeNames;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.RestartRecord;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.Ties;
+import io.arewealive.core.problems.Repetitions;
 import io.arewealive.core.records.RecordBuilder;
 import io.arewealive.core.records.RecordFields;
 import io.arewealive.core.records.RecordType;
+import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.node.NodeId;
+import io.arewealive.show.Words;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -69,7 +79,9 @@ public final class ServiceRecords {
                     .put("since", check.since())
                     .put("seal", check.seal().map(CheckSeal::id))
                     .put("expires", check.seal().map(seal -> seal.expires().toString()))
-                    .put("signature", check.seal().map(CheckSeal::signature)),
+                    .put("signature", check.seal().map(CheckSeal::signature))
+                    .putIfSet("nodes", check.nodes().patterns())
+                    .put("repairs", check.repairs()),
             fields -> new ScheduledCheck(
                     fields.text("type"),
                     fields.text("depends"),
@@ -78,7 +90,9 @@ public final class ServiceRecords {
                     fields.text("author"),
                     fields.time("since"),
                     fields.findText("seal")
-                            .map(id -> new CheckSeal(id, fields.time("expires"), fields.text("signature")))));
+                            .map(id -> new CheckSeal(id, fields.time("expires"), fields.text("signature"))),
+                    new NodeNames(fields.has("nodes") ? fields.texts("nodes") : List.of()),
+                    fields.findText("repairs")));
 
     /** What a node can monitor, by the id of the node. */
     public static final RecordType<Prober> PROBERS =
@@ -99,6 +113,13 @@ public final class ServiceRecords {
                     .put("first", service.monitoredSince())
                     .put("quiet", service.suppressed())
                     .putIfSet("unexpected", service.hasStoppedUnexpectedly())
+                    .putIfSet(
+                            "presence",
+                            service.presence() == implied(service.code(), service.problem())
+                                    ? ""
+                                    : Words.of(service.presence()))
+                    .putIfSet("hadNode", service.ties().hasHadNode())
+                    .putIfSet("switchable", service.ties().isSwitchable())
                     .put("previous", service.previous().map(StateCode::code))
                     .put("problem", service.problem()),
             fields -> new ServiceRecord(
@@ -115,7 +136,22 @@ public final class ServiceRecords {
                     fields.flag("flapping"),
                     fields.time("first"),
                     fields.flag("quiet", false),
-                    fields.flag("unexpected", false)));
+                    fields.flag("unexpected", false),
+                    presence(fields),
+                    new Ties(fields.flag("hadNode", false), fields.flag("switchable", false))));
+
+    /** The automatic restarts of a service, by its key. */
+    public static final RecordType<RestartRecord> RESTARTS = RecordType.in(
+            "restarts/",
+            (restarts, fields) -> fields.put("count", restarts.series().count())
+                    .put("first", restarts.series().first())
+                    .put("last", restarts.series().last())
+                    .put("node", restarts.node())
+                    .put("reason", restarts.reason()),
+            fields -> new RestartRecord(
+                    new Repetitions(Math.max(1, fields.integer("count")), fields.time("first"), fields.time("last")),
+                    fields.text("node"),
+                    fields.text("reason")));
 
     private static final Map<Level, RecordType<ServiceRecord>> STATES_BY_LEVEL = Arrays.stream(Level.values())
             .collect(Collectors.toMap(Function.identity(), level -> STATES.below(level.key(""))));
@@ -125,6 +161,20 @@ public final class ServiceRecords {
     /** Returns the type of the records that contain the states of one level, by the names of the resources. */
     static RecordType<ServiceRecord> statesOf(Level level) {
         return Objects.requireNonNull(STATES_BY_LEVEL.get(level));
+    }
+
+    private static Presence presence(RecordFields fields) {
+        return fields.has("presence")
+                ? fields.word("presence", Presence.class)
+                : implied(StateCode.find(fields.text("code")).orElse(StateCode.UNKNOWN), fields.findText("problem"));
+    }
+
+    /** Returns the presence of a record without that field. Nodes of earlier versions store only a text. */
+    private static Presence implied(StateCode code, Optional<String> problem) {
+        return problem.filter(text -> text.matches("the certificate .*is valid until .*"))
+                        .isPresent()
+                ? Presence.SERVING
+                : Observation.of(new Finding(code, problem)).presence();
     }
 
     private static void write(Prober prober, RecordBuilder fields) {
@@ -138,6 +188,15 @@ public final class ServiceRecords {
                                 .toList())
                 .putObject("actions", nested -> prober.actions().forEach(nested::put))
                 .put("unreachable", List.copyOf(prober.unreachable().orElseGet(TreeSet::new)));
+        prober.bindings()
+                .ifPresent(bindings -> fields.put(
+                                "local", // in the same order, too
+                                prober.services().stream()
+                                        .map(key -> String.join(
+                                                " ",
+                                                new TreeSet<>(bindings.local().getOrDefault(key, Set.of()))))
+                                        .toList())
+                        .putObject("packages", nested -> bindings.packages().forEach(nested::put)));
     }
 
     private static Prober prober(RecordFields fields) {
@@ -159,6 +218,20 @@ public final class ServiceRecords {
                 new TreeSet<>(services),
                 actionsByKey,
                 fingerprints,
-                fields.has("unreachable") ? Optional.of(new TreeSet<>(fields.texts("unreachable"))) : Optional.empty());
+                fields.has("unreachable") ? Optional.of(new TreeSet<>(fields.texts("unreachable"))) : Optional.empty(),
+                fields.has("local") ? Optional.of(bindings(fields, services)) : Optional.empty());
+    }
+
+    private static Prober.Bindings bindings(RecordFields fields, List<String> services) {
+        List<String> words = fields.texts("local");
+        Map<String, Set<String>> local = new HashMap<>();
+        for (int i = 0; i < Math.min(services.size(), words.size()); i++) {
+            if (!words.get(i).isEmpty()) {
+                local.put(services.get(i), Set.copyOf(List.of(words.get(i).split(" ", -1))));
+            }
+        }
+        RecordFields packages = fields.object("packages");
+        return new Prober.Bindings(
+                local, packages.names().stream().collect(Collectors.toMap(Function.identity(), packages::text)));
     }
 }

@@ -7,10 +7,12 @@ import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.ActionsSnapshot;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
+import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.Ties;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.heartbeat.ActionStatus;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
@@ -189,7 +191,7 @@ public final class ServiceSection {
         return new CachedStatus(
                 Optional.of(input),
                 actions.now(),
-                page.nextMaintenanceEnd(actions.now()),
+                page.nextExpiry(actions.now()),
                 shown(Level.SERVICES, all, ResourceStatus::service),
                 shown(Level.INSTANCES, all, ResourceStatus::instance),
                 shown(Level.CHECKS, all, ResourceStatus::check),
@@ -199,7 +201,9 @@ public final class ServiceSection {
                 Stream.of(
                                 differences(actions.available()),
                                 ReachabilityProblems.of(actions.available(), records),
+                                UnmatchedChecks.of(page, status),
                                 UnreliableStates.flapping(records, page, status, actions.now()),
+                                UnreliableStates.restarted(records, page, status, actions.now()),
                                 UnreliableStates.stoppedUnexpectedly(records, page, status, actions.now()),
                                 UnreliableStates.localToSeveral(records, actions.available(), status.nodes()))
                         .flatMap(List::stream)
@@ -212,7 +216,8 @@ public final class ServiceSection {
         page.checks()
                 .forEach((name, read) -> read.record()
                         .ifPresent(check -> status.nodes().stream()
-                                .filter(node -> node.state() != NodeState.LEFT)
+                                .filter(node -> node.state() != NodeState.LEFT
+                                        && check.nodes().contains(node.name()))
                                 .forEach(node -> all.computeIfAbsent(
                                         new LocalCheck(name, node.name()).key(),
                                         key -> unmonitoredCheck(check, node)))));
@@ -229,7 +234,9 @@ public final class ServiceSection {
                 false,
                 since,
                 false,
-                false);
+                false,
+                Presence.UNKNOWN,
+                Ties.NONE);
     }
 
     /** Returns the name of the node that monitors a resource now. */

@@ -1,9 +1,10 @@
 package io.arewealive.core.fleet.registry;
 
+import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.RestartRecord;
 import io.arewealive.core.fleet.service.ServiceHosts;
-import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.internal.SubjectKind;
@@ -13,18 +14,16 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The problems of services and machines whose state looks normal although they fail. */
 final class UnreliableStates {
-    /** The default kinds of the services whose probes certainly examine their host. A command may examine anything. */
-    private static final Set<String> OF_THE_HOST = Set.of("tcp", "http", "ssh", "memcached", "redis", "process");
-
     private UnreliableStates() {}
 
     /** The failures of these are too short for a console that polls. */
@@ -38,6 +37,37 @@ final class UnreliableStates {
                         "it is flapping: it fails and recovers again and again",
                         "see its events and its own log; this problem ends when it has been stable for ten minutes"))
                 .toList();
+    }
+
+    /** A service that is restarted at once is down too briefly for an alert. While it is down, it has that problem instead. */
+    static List<Problem> restarted(
+            Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {
+        Map<String, ServiceRecord> recent = new TreeMap<>();
+        page.restarts().forEach((key, stored) -> {
+            ServiceRecord record = records.get(key);
+            if (record != null
+                    && stored.record()
+                            .filter(each -> each.shownUntil().isAfter(now))
+                            .isPresent()) {
+                recent.put(key, record);
+            }
+        });
+        return unexplained(recent, record -> record.code() == StateCode.RUNNING, page, status, now)
+                .flatMap(key -> page.restarts(key).map(restarts -> restarted(key, restarts)).stream())
+                .toList();
+    }
+
+    private static Problem restarted(String key, RestartRecord restarts) {
+        int count = restarts.series().count();
+        return new Problem(
+                ProblemCode.SERVICE_RESTARTED,
+                Severity.WARNING,
+                subject(key),
+                "it runs again after " + (count == 1 ? "a restart" : count + " restarts in a row, the last") + " by "
+                        + restarts.node() + " at " + restarts.series().last().truncatedTo(ChronoUnit.SECONDS)
+                        + "; it had failed: " + restarts.reason(),
+                "see its own log for the cause; this warning ends at "
+                        + restarts.shownUntil().truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** A machine is usually stopped on purpose, and then it mutes its services. */
@@ -71,12 +101,11 @@ final class UnreliableStates {
                 .map(Map.Entry::getKey);
     }
 
-    /** On several hosts, one loopback address stands for several programs, of which only one is probed. */
+    /** A probe that examines its own host finds a different program on each, and only one node runs it. */
     static List<Problem> localToSeveral(
             Map<String, ServiceRecord> records, Collection<Prober> available, List<NodeStatus> nodes) {
         return records.entrySet().stream()
-                .filter(each -> Level.of(each.getKey()) == Level.SERVICES
-                        && isLocal(each.getValue().info()))
+                .filter(each -> Level.of(each.getKey()) == Level.SERVICES)
                 .map(Map.Entry::getKey)
                 .filter(key -> countHosts(key, available, nodes) > 1)
                 .limit(ServiceProblems.MAX_PROBLEMS)
@@ -89,13 +118,9 @@ final class UnreliableStates {
                 .toList();
     }
 
-    private static boolean isLocal(ServiceInfo info) {
-        return ServiceHosts.isLoopback(info.host()) && OF_THE_HOST.contains(info.kind());
-    }
-
     private static long countHosts(String key, Collection<Prober> available, List<NodeStatus> nodes) {
         return available.stream()
-                .filter(prober -> prober.services().contains(key))
+                .filter(prober -> prober.isLocal(Handling.PROBE, key))
                 .flatMap(prober -> nodes.stream().filter(node -> node.id().equals(prober.node())))
                 .map(NodeStatus::host)
                 .filter(host -> !host.startsWith("127.") && !ServiceHosts.isLoopback(host))

@@ -7,7 +7,9 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -23,6 +25,7 @@ import java.util.TreeSet;
  * @param actions the actions that it can run, by the keys of their targets
  * @param fingerprints of the probe settings, by key; contains no entry for resources without a fingerprint
  * @param unreachable the keys of the services that it cannot reach while another node may; empty if its version does not support this
+ * @param bindings empty if its version does not support them
  */
 public record Prober(
         NodeId node,
@@ -31,7 +34,21 @@ public record Prober(
         SortedSet<String> services,
         SortedMap<String, List<String>> actions,
         SortedMap<String, String> fingerprints,
-        Optional<SortedSet<String>> unreachable) {
+        Optional<SortedSet<String>> unreachable,
+        Optional<Bindings> bindings) {
+
+    /**
+     * What ties the services of a node to hosts and packages, by their keys.
+     *
+     * @param local as in {@link Handling#local}; no entry is empty
+     * @param packages the names of the packages that run them
+     */
+    public record Bindings(Map<String, Set<String>> local, Map<String, String> packages) {
+        public Bindings {
+            local = Collections.unmodifiableSortedMap(new TreeMap<>(local));
+            packages = Collections.unmodifiableSortedMap(new TreeMap<>(packages));
+        }
+    }
 
     /** Copies the collections. */
     public Prober {
@@ -44,6 +61,12 @@ public record Prober(
     /** Returns whether it can run this action on the resource with this key. */
     public boolean can(String action, String key) {
         return actions.getOrDefault(key, List.of()).contains(action);
+    }
+
+    /** Returns whether an action, or {@link Handling#PROBE}, is known to concern the host of this node. */
+    public boolean isLocal(String what, String key) {
+        return bindings.filter(each -> each.local().getOrDefault(key, Set.of()).contains(what))
+                .isPresent();
     }
 
     /** Returns whether it has reported that it cannot reach this service. */

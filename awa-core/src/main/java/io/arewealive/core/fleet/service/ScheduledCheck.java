@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A check that every node performs periodically.
+ * A check that nodes perform periodically.
  *
  * @param type its type
  * @param depends the check that must succeed for the result of this one to be meaningful; empty if there is none
@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param author who scheduled it
  * @param since when it was scheduled
  * @param seal the signature of an operator, for nodes that require one
+ * @param nodes the nodes that run it
+ * @param repairs the name of the service that it repairs
  */
 public record ScheduledCheck(
         String type,
@@ -23,7 +25,9 @@ public record ScheduledCheck(
         String check,
         String author,
         Instant since,
-        Optional<CheckSeal> seal) {
+        Optional<CheckSeal> seal,
+        NodeNames nodes,
+        Optional<String> repairs) {
 
     /** Prefix of the id of its signature. It prevents that checks signed for a single run are scheduled. */
     public static final String SEAL_ID_PREFIX = "schedule-";

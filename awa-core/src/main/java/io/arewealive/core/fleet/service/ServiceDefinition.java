@@ -21,6 +21,7 @@ import java.util.TreeSet;
  * @param actionTimeout the maximum time until the service responds, or stops responding, after an action; for a check, the
  *     {@link #probeTimeout}
  * @param fingerprint identifies the probe settings, for comparison with other nodes; may be empty
+ * @param handling where this node may act on it, and how it repairs it
  */
 public record ServiceDefinition(
         Level level,
@@ -29,7 +30,8 @@ public record ServiceDefinition(
         Probe probe,
         Map<String, ServiceAction> actions,
         Duration actionTimeout,
-        String fingerprint) {
+        String fingerprint,
+        Handling handling) {
 
     /** The default of {@link #actionTimeout}. */
     public static final Duration DEFAULT_ACTION_TIMEOUT = Duration.ofMinutes(5);
@@ -42,12 +44,16 @@ public record ServiceDefinition(
     /** Creates a definition with the name of the service and without a fingerprint. */
     public ServiceDefinition(
             Level level, Service service, Probe probe, Map<String, ServiceAction> actionsByName, Duration patience) {
-        this(level, service.name(), service, probe, actionsByName, patience, "");
+        this(level, service.name(), service, probe, actionsByName, patience, "", Handling.NONE);
     }
 
     /** Returns a copy with a fingerprint of its settings. */
     public ServiceDefinition withFingerprint(String settings) {
-        return new ServiceDefinition(level, name, service, probe, actions, actionTimeout, settings);
+        return new ServiceDefinition(level, name, service, probe, actions, actionTimeout, settings, handling);
+    }
+
+    public ServiceDefinition with(Handling other) {
+        return new ServiceDefinition(level, name, service, probe, actions, actionTimeout, fingerprint, other);
     }
 
     /** Creates a service without actions. */
@@ -55,7 +61,7 @@ public record ServiceDefinition(
         this(Level.SERVICES, service, probe, Map.of(), DEFAULT_ACTION_TIMEOUT);
     }
 
-    /** Returns the time limit of the probe. That of a check includes its repair. */
+    /** Returns the time limit of the probe. */
     public Duration probeTimeout() {
         return level == Level.CHECKS ? actionTimeout : service.timeout();
     }

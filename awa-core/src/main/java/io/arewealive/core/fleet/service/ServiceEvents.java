@@ -2,7 +2,6 @@ package io.arewealive.core.fleet.service;
 
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Flapping;
-import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -35,15 +34,17 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
      * @param flapping the result of flap detection
      * @param at the time
      * @param hasStoppedUnexpectedly see {@link ServiceRecord#stopsUnexpectedly}
+     * @param ties see {@link ServiceRecord#ties}
      */
     public record CurrentState(
             Level level,
             String name,
             ServiceInfo info,
-            Finding finding,
+            Observation finding,
             Flapping flapping,
             Instant at,
-            boolean hasStoppedUnexpectedly) {}
+            boolean hasStoppedUnexpectedly,
+            Ties ties) {}
 
     /**
      * Returns the record and event to write; empty if nothing has changed.
@@ -65,7 +66,9 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                             false,
                             now.at(),
                             cause.isPresent(),
-                            false),
+                            false,
+                            now.finding().presence(),
+                            now.ties()),
                     Optional.of(now)
                             .filter(any -> isNew)
                             .map(any -> notice(
@@ -105,24 +108,20 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
 
     /** Stores changes of the description and the problem without an event, because the state is the same. */
     private static Optional<ServiceEvents> changed(ServiceRecord stored, CurrentState now) {
-        Optional<String> problem =
-                stored.code() == now.finding().code() ? now.finding().detail() : stored.problem();
-        return stored.info().equals(now.info())
-                        && stored.problem().equals(problem)
-                        && stored.hasStoppedUnexpectedly() == now.hasStoppedUnexpectedly()
-                ? Optional.empty()
-                : Optional.of(new ServiceEvents(
-                        new ServiceRecord(
-                                now.info(),
-                                stored.code(),
-                                stored.since(),
-                                stored.previous(),
-                                problem,
-                                stored.flapping(),
-                                stored.monitoredSince(),
-                                stored.suppressed(),
-                                now.hasStoppedUnexpectedly()),
-                        Optional.empty()));
+        boolean isSame = stored.code() == now.finding().code();
+        var next = new ServiceRecord(
+                now.info(),
+                stored.code(),
+                stored.since(),
+                stored.previous(),
+                isSame ? now.finding().detail() : stored.problem(),
+                stored.flapping(),
+                stored.monitoredSince(),
+                stored.suppressed(),
+                now.hasStoppedUnexpectedly(),
+                isSame ? now.finding().presence() : stored.presence(),
+                now.ties());
+        return next.equals(stored) ? Optional.empty() : Optional.of(new ServiceEvents(next, Optional.empty()));
     }
 
     private static ServiceEvents changeWithEvent(ServiceRecord stored, CurrentState now, ClusterEventDraft notice) {
@@ -140,7 +139,9 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                 now.flapping().flapping(),
                 stored.monitoredSince(),
                 isQuiet,
-                now.hasStoppedUnexpectedly());
+                now.hasStoppedUnexpectedly(),
+                now.finding().presence(),
+                now.ties());
     }
 
     /** Returns the event for a resource that is no longer monitored. A check that succeeded causes none. */

@@ -1,6 +1,7 @@
 package io.arewealive.core.fleet.service;
 
 import io.arewealive.status.NodeStatus;
+import java.util.List;
 import java.util.Set;
 
 /** Relates the hosts of services to nodes, without a name server: all nodes must come to the same result. */
@@ -18,8 +19,16 @@ public final class ServiceHosts {
         return host.equalsIgnoreCase(node.host()) || host.equalsIgnoreCase(node.name());
     }
 
+    /** Returns the nodes on a host. A similar name counts only if no node has exactly this host. */
+    public static List<NodeStatus> nodesOn(String host, List<NodeStatus> nodes) {
+        List<NodeStatus> exact = nodes.stream().filter(node -> isOf(node, host)).toList();
+        return exact.isEmpty()
+                ? nodes.stream().filter(node -> isLikelyOf(node, host)).toList()
+                : exact;
+    }
+
     /** Also accepts the name with a domain. That is enough to prefer a node, but not to suppress an alert: other domains may have the name, too. */
-    public static boolean isLikelyOf(NodeStatus node, String host) {
+    private static boolean isLikelyOf(NodeStatus node, String host) {
         return isOf(node, host)
                 || host.regionMatches(true, 0, node.name() + ".", 0, node.name().length() + 1);
     }

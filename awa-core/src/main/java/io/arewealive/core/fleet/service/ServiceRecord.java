@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.service;
 
+import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.heartbeat.StateCode;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param monitoredSince when its monitoring began
  * @param suppressed whether the last event had a cause that suppresses alerts; another event is published when that cause ends
  * @param hasStoppedUnexpectedly whether a machine has stopped without a known cause, and has not run since
+ * @param presence whether it is there
+ * @param ties what outlasts its nodes
  */
 public record ServiceRecord(
         ServiceInfo info,
@@ -26,13 +29,25 @@ public record ServiceRecord(
         boolean flapping,
         Instant monitoredSince,
         boolean suppressed,
-        boolean hasStoppedUnexpectedly) {
+        boolean hasStoppedUnexpectedly,
+        Presence presence,
+        Ties ties) {
 
     /** Returns a copy with another role. */
     public ServiceRecord withRole(String role) {
         var changed = new ServiceInfo(info.kind(), info.mode(), role, info.cluster(), info.host());
         return new ServiceRecord(
-                changed, code, since, previous, problem, flapping, monitoredSince, suppressed, hasStoppedUnexpectedly);
+                changed,
+                code,
+                since,
+                previous,
+                problem,
+                flapping,
+                monitoredSince,
+                suppressed,
+                hasStoppedUnexpectedly,
+                presence,
+                ties);
     }
 
     /** Returns whether a machine with this record has stopped unexpectedly if it is in this state now. It may pass through others on its way down. */
@@ -43,19 +58,14 @@ public record ServiceRecord(
                 && (hasStoppedUnexpectedly || (now == StateCode.STOPPED && hasRun && cause.isEmpty()));
     }
 
+    /** Returns whether it serves its clients, so that actions treat it as running. */
     public boolean responds() {
-        return responds(code, problem);
+        return presence == Presence.SERVING;
     }
 
-    /**
-     * Returns whether a service in this state serves its clients, so that actions treat it as running. The exit code 1 is a warning if it comes from a
-     * Nagios plugin. From programs such as pgrep, it means that nothing runs.
-     */
-    public static boolean responds(StateCode code, Optional<String> detail) {
-        return code == StateCode.RUNNING
-                || code == StateCode.CERTIFICATE_ENDS
-                || detail.orElse("").matches("the certificate .*is valid until .*") // it has expired
-                || (code == StateCode.DEGRADED && detail.orElse("").matches("([A-Z_]+ WARNING|WARNING -).*"));
+    /** Returns whether another record agrees in what decisions depend on, apart from the state. */
+    public boolean hasSameFacts(ServiceRecord other) {
+        return info.equals(other.info) && presence == other.presence && ties.equals(other.ties);
     }
 
     /** Returns whether a check in this state explains the failures of those that depend on it. A degraded one has passed. */

@@ -1,6 +1,7 @@
 package io.arewealive.core.settings.keys;
 
 import io.arewealive.core.settings.types.ValueTypes;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class ServiceKeys {
             "Probe that determines whether the service NAME is running.");
     static final KeySpec<String> HOST = KeySpec.of(
                     SERVICES + "NAME.host", ValueTypes.host(), "Host on which the service NAME runs.")
-            .documentedDefault("the host in its url, or 127.0.0.1");
+            .documentedDefault("its address, the host in its url, or 127.0.0.1");
     static final KeySpec<Integer> PORT =
             KeySpec.of(SERVICES + "NAME.port", ValueTypes.port(), "Port of the service, if it has no url.");
     static final KeySpec<String> URL = KeySpec.of(
@@ -86,8 +87,10 @@ public final class ServiceKeys {
                     ValueTypes.path("a PEM file"),
                     "Certificate of an https service, or of the authority that signed it.")
             .documentedDefault("the certificates that Java trusts");
-    static final KeySpec<String> USER =
-            KeySpec.of(SERVICES + "NAME.user", ValueTypes.word("a user name"), "User name for a jdbc probe.");
+    static final KeySpec<String> USER = KeySpec.of(
+            SERVICES + "NAME.user",
+            ValueTypes.word("a user name"),
+            "User name for a jdbc probe, or for the basic authentication of an http probe.");
     static final KeySpec<String> PASSWORD = KeySpec.of(
                     SERVICES + "NAME.password", ValueTypes.text("a password"), "Password of NAME.user.")
             .asSecret();
@@ -128,6 +131,38 @@ public final class ServiceKeys {
                     "Time limit for an action on the service, and again for the service to respond afterwards.")
             .documentedDefault("5m");
 
+    static final KeySpec<String> ADDRESS = KeySpec.of(
+                    SERVICES + "NAME.address",
+                    ValueTypes.host(),
+                    "Address or name to which an http probe connects, such as one server behind a load balancer.")
+            .documentedDefault("the host in its url");
+    public static final KeySpec<Repair> REPAIR = KeySpec.of(
+                    SERVICES + "NAME.repair",
+                    ValueTypes.choice(Repair.class),
+                    "Whether the node on the host of the service restarts it after a failure.")
+            .documentedDefault("none");
+    public static final KeySpec<CommandScope> COMMANDS = KeySpec.of(
+                    SERVICES + "NAME.commands",
+                    ValueTypes.choice(CommandScope.class),
+                    "Whether the commands of the service act on the host that runs them, or work from any node.")
+            .documentedDefault("local for systemctl and service, otherwise anywhere");
+    static final KeySpec<String> PACKAGE = KeySpec.of(
+            SERVICES + "NAME.package",
+            ValueTypes.name(),
+            "Package that runs the service, and alone starts and stops it.");
+
+    /** The values of {@link #REPAIR}. */
+    public enum Repair {
+        NONE,
+        RESTART
+    }
+
+    /** The values of {@link #COMMANDS}. */
+    public enum CommandScope {
+        LOCAL,
+        ANYWHERE
+    }
+
     /** One for each {@code ActionType}. */
     private static final List<KeySpec<?>> ACTIONS = List.of(
             action(
@@ -152,12 +187,26 @@ public final class ServiceKeys {
 
     /** Settings that are valid for one node only: secrets, commands that the node runs, and paths of its files. */
     public static final List<KeySpec<?>> NODE_LOCAL = Stream.concat(
-                    Stream.of(PASSWORD, PROCESS, COMMAND, TRUST, ACTION_TIMEOUT), ACTIONS.stream())
+                    Stream.of(PASSWORD, PROCESS, COMMAND, TRUST, ACTION_TIMEOUT, REPAIR, COMMANDS), ACTIONS.stream())
             .toList();
 
     /** Settings that apply to a service whatever its probe is. */
     private static final List<KeySpec<?>> GENERAL = Stream.concat(
-                    Stream.of(PROBE, HOST, URL, KIND, MODE, ROLE, CLUSTER, INTERVAL, TIMEOUT, RETRIES, ACTION_TIMEOUT),
+                    Stream.of(
+                            PROBE,
+                            HOST,
+                            URL,
+                            KIND,
+                            MODE,
+                            ROLE,
+                            CLUSTER,
+                            INTERVAL,
+                            TIMEOUT,
+                            RETRIES,
+                            ACTION_TIMEOUT,
+                            REPAIR,
+                            COMMANDS,
+                            PACKAGE),
                     ACTIONS.stream())
             .toList();
 
@@ -166,6 +215,13 @@ public final class ServiceKeys {
     /** Returns whether a setting, given by the last part of its key, applies whatever the probe is. */
     public static boolean isGeneral(String part) {
         return GENERAL.stream().anyMatch(spec -> spec.name().endsWith("." + part));
+    }
+
+    /** Returns the names of the settings that contain the commands of actions. */
+    public static List<String> actionNames() {
+        return ACTIONS.stream()
+                .map(spec -> spec.name().substring(spec.name().lastIndexOf('.') + 1))
+                .toList();
     }
 
     private static KeySpec<String> action(String word, String description) {
@@ -203,7 +259,11 @@ public final class ServiceKeys {
                                 CHECK,
                                 MIN_FREE,
                                 MAX,
-                                ACTION_TIMEOUT))
+                                ACTION_TIMEOUT,
+                                ADDRESS,
+                                REPAIR,
+                                COMMANDS,
+                                PACKAGE))
                 .toList();
     }
 }

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
 import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.Ties;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
+import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
@@ -46,11 +49,54 @@ class ActionsSnapshotTest {
     private final Set<String> inMaintenance = new HashSet<>();
     private final Map<String, NodeState> nodes = new TreeMap<>();
     private final Map<String, String> hosts = new TreeMap<>();
+    private List<String> withCommands = NAMES;
+    private List<String> withLocalCommands = List.of();
     private Instant now = NOON;
 
     ActionsSnapshotTest() {
         NAMES.forEach(name -> nodes.put(name, NodeState.ONLINE));
         setState("service/web", "10.0.0.2", StateCode.STOPPED);
+    }
+
+    /** The node b is away. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        10.0.0.2,  a b c, a b c, FAILED
+        10.0.0.2,  a b c, a b,   RUNNING on c
+        10.0.0.1,  a b c, a b c, RUNNING on a
+        www.test,  a,     a,     RUNNING on a
+        www.test,  a c,   a c,   FAILED
+        127.0.0.1, c,     c,     RUNNING on c
+        """)
+    void localCommandRunsOnlyOnTheHostOfItsService(String host, String able, String local, String expected) {
+        setState("service/web", host, StateCode.RUNNING);
+        withCommands = List.of(able.split(" ", -1));
+        withLocalCommands = List.of(local.split(" ", -1));
+        nodes.put("b", NodeState.OFFLINE);
+        add(order("stop", "web"), Optional.empty(), OptionalLong.empty(), ActionOptions.DEFAULT);
+
+        assertEquals(
+                List.of(expected),
+                nextOnAllNodes().stream()
+                        .map(Action::progress)
+                        .map(each -> each.state()
+                                + each.assignment()
+                                        .map(turn -> " on " + turn.name())
+                                        .orElse(""))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c"})
+    void nodeThatWasRestartedUnnoticedGivesUpItsAction(String node) {
+        add(order("start", "web"), Optional.empty(), OptionalLong.empty(), ActionOptions.DEFAULT);
+        actions.replaceAll((id, action) -> action.started(assignment(node, 0), now));
+
+        assertEquals(
+                List.of(ActionState.UNKNOWN),
+                nextOnAllNodes().stream()
+                        .map(action -> action.progress().state())
+                        .toList());
     }
 
     @Test
@@ -263,7 +309,9 @@ class ActionsSnapshotTest {
                         false,
                         NOON,
                         false,
-                        false));
+                        false,
+                        Observation.byCode(Finding.of(code, "")).presence(),
+                        Ties.NONE));
     }
 
     private List<Action> nextOnAllNodes() {
@@ -278,8 +326,8 @@ class ActionsSnapshotTest {
     }
 
     private ActionsSnapshot snapshot() {
-        List<Prober> available = NAMES.stream()
-                .filter(name -> nodes.get(name) == NodeState.ONLINE)
+        List<Prober> probers = NAMES.stream()
+                .filter(withCommands::contains)
                 .map(name -> new Prober(
                         id(name),
                         name,
@@ -289,11 +337,19 @@ class ActionsSnapshotTest {
                                 "service/web", List.of("restart", "start", "stop"),
                                 "instance/vm", List.of("stop"))),
                         new TreeMap<>(),
-                        Optional.of(new TreeSet<>())))
+                        Optional.of(new TreeSet<>()),
+                        Optional.of(new Prober.Bindings(
+                                withLocalCommands.contains(name)
+                                        ? Map.of("service/web", Set.of("start", "stop"))
+                                        : Map.of(),
+                                Map.of()))))
                 .toList();
         return new ActionsSnapshot(
                 actions,
-                available,
+                probers.stream()
+                        .filter(each -> nodes.get(each.name()) == NodeState.ONLINE)
+                        .toList(),
+                probers,
                 states,
                 inMaintenance::contains,
                 key -> false,

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,6 +87,14 @@ class CertificatesIT {
     }
 
     @Test
+    void verifiesTheHostOfTheUrlAtAnotherAddress() throws Exception {
+        Map<String, String> address = Map.of("address", "127.0.0.1");
+
+        assertEquals(Finding.RUNNING, probe("elsewhere", "authority", Instant.now(), "elsewhere.test", address));
+        assertThrows(SSLException.class, () -> probe("server", "authority", Instant.now(), "elsewhere.test", address));
+    }
+
+    @Test
     void rejectsServerWithUntrustedCertificate() {
         assertThrows(SSLException.class, () -> probe("server", "spare", Instant.now()));
     }
@@ -106,14 +115,18 @@ class CertificatesIT {
 
         assertEquals(
                 Finding.RUNNING,
-                new CertificateExpiry(least, Optional.of(pem("authority"))).check(Instant.now(), chain));
+                new CertificateExpiry(least, Optional.of(pem("authority")))
+                        .check(Instant.now(), chain)
+                        .finding());
         for (Optional<Path> other : List.of(Optional.of(pem("spare")), Optional.<Path>empty())) {
             assertEquals(
                     Finding.of(
                             StateCode.CERTIFICATE_ENDS,
                             "the certificate of its issuer is valid until "
                                     + ((X509Certificate) chain[1]).getNotAfter().toInstant()),
-                    new CertificateExpiry(least, other).check(Instant.now(), chain));
+                    new CertificateExpiry(least, other)
+                            .check(Instant.now(), chain)
+                            .finding());
         }
     }
 
@@ -124,10 +137,10 @@ class CertificatesIT {
             server.setNeedClientAuth(true);
             FutureTask<Integer> handshake = accept(server);
 
-            Finding finding = checkCertificate(server, days);
+            Observation finding = checkCertificate(server, days);
 
             assertEquals(expected, finding.code());
-            assertTrue(ServiceRecord.responds(finding.code(), finding.detail()));
+            assertTrue(finding.serves());
             assertThrows(ExecutionException.class, handshake::get);
         }
     }
@@ -164,11 +177,12 @@ class CertificatesIT {
         return handshake;
     }
 
-    private static Finding checkCertificate(SSLServerSocket server, int daysLater) throws Exception {
-        return new ServiceSettings(
-                        "web", Map.of("probe", "certificate", "host", "127.0.0.1", "port", "" + server.getLocalPort()))
-                .probe(ServiceSettings.probeProviders())
-                .look(Instant.now().plus(Duration.ofDays(daysLater)), Duration.ofSeconds(30));
+    private static Observation checkCertificate(SSLServerSocket server, int daysLater) throws Exception {
+        return ((ObservingProbe) new ServiceSettings(
+                                "web",
+                                Map.of("probe", "certificate", "host", "127.0.0.1", "port", "" + server.getLocalPort()))
+                        .probe(ServiceSettings.probeProviders()))
+                .observe(Instant.now().plus(Duration.ofDays(daysLater)), Duration.ofSeconds(30));
     }
 
     private static Certificate crossSigned(String alias, String signer, int days) throws Exception {
@@ -186,6 +200,11 @@ class CertificatesIT {
     }
 
     private static Finding probe(String alias, String trusted, Instant now) throws Exception {
+        return probe(alias, trusted, now, "127.0.0.1", Map.of());
+    }
+
+    private static Finding probe(String alias, String trusted, Instant now, String host, Map<String, String> more)
+            throws Exception {
         Path pem = pem(trusted);
         HttpsServer server =
                 HttpsServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 0);
@@ -196,8 +215,10 @@ class CertificatesIT {
         });
         server.start();
         try {
-            String url = "https://127.0.0.1:" + server.getAddress().getPort() + "/";
-            return new ServiceSettings("web", Map.of("probe", "http", "url", url, "trust", pem.toString()))
+            String url = "https://" + host + ":" + server.getAddress().getPort() + "/";
+            Map<String, String> settings = new HashMap<>(more);
+            settings.putAll(Map.of("probe", "http", "url", url, "trust", pem.toString()));
+            return new ServiceSettings("web", settings)
                     .probe(ServiceSettings.probeProviders())
                     .look(now, Duration.ofSeconds(30));
         } finally {

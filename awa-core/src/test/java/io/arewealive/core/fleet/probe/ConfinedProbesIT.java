@@ -3,11 +3,13 @@ package io.arewealive.core.fleet.probe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.testkit.LoopbackOnly;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +67,25 @@ class ConfinedProbesIT {
     }
 
     @Test
+    void triesEachAddressOfAUrl() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.3", 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            assertEquals(
+                    "RUNNING",
+                    probe(
+                            "probe=http",
+                            "url=http://web.test:" + server.getAddress().getPort() + "/"));
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
     void findsAProgramAfterAReleaseHasSwitchedItsLink() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("sleep"), Path.of("/bin/sleep"));
         Process daemon = new ProcessBuilder(link.toString(), "300").start();
@@ -88,6 +109,7 @@ class ConfinedProbesIT {
         command.addAll(LoopbackOnly.confine(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Djdk.net.hosts.file=" + hosts,
+                "-Dhttp.nonProxyHosts=*.test",
                 "-cp",
                 System.getProperty("java.class.path"),
                 ConfinedProbesIT.class.getName())));

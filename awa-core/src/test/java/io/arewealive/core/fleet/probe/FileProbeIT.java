@@ -173,7 +173,8 @@ class FileProbeIT {
 
     private static Finding probe(String type, String path, List<Path> roots, long maxBytes) throws Exception {
         var settings = new ServiceSettings("x", Map.of("probe", type, "path", path, "check", "text", "least", "0%"));
-        try (var threads = new Threads("n1", System::nanoTime)) {
+        try (var threads = new Threads("n1", System::nanoTime);
+                var background = new BackgroundThreads(threads, "awa-probe", 1)) {
             var exec = new NodeExec(
                     threads,
                     ExecSettings.NOTHING,
@@ -183,10 +184,11 @@ class FileProbeIT {
                 throw new AssertionError("the status is not needed");
             });
             return TimedProbe.run(
-                    TimedProbe::onNewThread,
-                    context.initialize(settings.probe(ServiceSettings.probeProviders())),
-                    Instant.EPOCH,
-                    Duration.ofSeconds(2));
+                            background,
+                            context.initialize(settings.probe(ServiceSettings.probeProviders())),
+                            Instant.EPOCH,
+                            Duration.ofSeconds(2))
+                    .finding();
         }
     }
 }

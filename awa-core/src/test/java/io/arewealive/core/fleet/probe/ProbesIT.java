@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Observation.Evidence;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramRunner;
 import io.arewealive.core.settings.ExecSettings;
@@ -34,6 +36,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -236,11 +240,87 @@ class ProbesIT {
             Files.createFile(Path.of(database.file("data/standby.signal")));
             database.startServer();
 
-            Finding finding = probe(settings);
-
-            assertEquals(StateCode.DATABASE_SILENT, finding.code());
-            assertTrue(finding.detail().orElseThrow().startsWith(TimedProbe.NO_REPAIR), finding::toString);
+            assertEquals(StateCode.DATABASE_SILENT, probe(settings).code());
+            assertEquals("ANSWERING NONE", observe(settings));
         }
+    }
+
+    @Test
+    void databaseWithTooManyClientsNeedsNoRestartButOneThatFailsItsQueryDoes() throws Exception {
+        Optional<Postgres> installed = Postgres.start();
+        assumeTrue(installed.isPresent(), "PostgreSQL is not installed");
+        try (Postgres database = installed.orElseThrow()) {
+            database.client("psql", "--command=CREATE ROLE crowd LOGIN CONNECTION LIMIT 0");
+            Map<String, String> settings =
+                    Map.of("probe", "jdbc", "url", database.url() + "?user=awa", "query", "SELECT 1/0");
+
+            assertEquals("ANSWERING NONE", observe(Map.of("probe", "jdbc", "url", database.url() + "?user=crowd")));
+            assertEquals("ANSWERING RESTART", observe(settings));
+            database.stop();
+            assertEquals("REFUSED RESTART", observe(settings));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "200, SERVING NONE",
+        "401, ANSWERING NONE",
+        "404, ANSWERING ACTION",
+        "502, ANSWERING ACTION",
+        "503, ANSWERING RESTART"
+    })
+    void onlyAnErrorOfTheServerJustifiesARestart(int status, String expected) {
+        assertEquals(
+                expected,
+                observe(Map.of(
+                        "probe",
+                        "http",
+                        "url",
+                        "http://127.0.0.1:" + web.getAddress().getPort() + "/" + status)));
+    }
+
+    @Test
+    void faultOfAProbeJustifiesNoRestart() {
+        Probe faulty = (now, timeout) -> {
+            throw new IllegalStateException();
+        };
+
+        assertEquals(
+                Evidence.ACTION, ProbeCalls.run(faulty, Instant.EPOCH, TIMEOUT).evidence());
+    }
+
+    @Test
+    void connectsToTheAddressAndLogsIn() {
+        List<String> headers = new CopyOnWriteArrayList<>();
+        web.createContext("/private", exchange -> {
+            Stream.of("Host", "Authorization")
+                    .map(exchange.getRequestHeaders()::getFirst)
+                    .forEach(headers::add);
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        String host = "shop.invalid:" + web.getAddress().getPort();
+
+        assertEquals(
+                "SERVING NONE",
+                observe(Map.of(
+                        "probe",
+                        "http",
+                        "url",
+                        "http://" + host + "/private",
+                        "address",
+                        "127.0.0.1",
+                        "user",
+                        "a",
+                        "password",
+                        "b")));
+        assertEquals(List.of(host, "Basic YTpi"), headers);
+    }
+
+    private static String observe(Map<String, String> settings) {
+        Observation found = ProbeCalls.run(
+                new ServiceSettings("web", settings).probe(ServiceSettings.probeProviders()), Instant.EPOCH, TIMEOUT);
+        return found.presence() + " " + found.evidence();
     }
 
     private static String refusal(Map<String, String> settings) {

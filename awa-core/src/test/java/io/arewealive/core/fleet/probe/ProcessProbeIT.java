@@ -10,12 +10,14 @@ import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.core.process.ProgramRunner;
 import io.arewealive.core.settings.ExecSettings;
+import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.part.PartSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,6 +167,25 @@ class ProcessProbeIT {
     @Test
     void requiresProgramOrText() {
         assertThrows(IllegalArgumentException.class, () -> new ProcessProbe.Running().create(settings(Map.of())));
+    }
+
+    @Test
+    void findsAProgramWhoseFileAnUpdateHasReplaced() throws Exception {
+        Path program =
+                Files.copy(Path.of("/bin/bash"), directory.resolve("daemon"), StandardCopyOption.COPY_ATTRIBUTES);
+        Process daemon = new ProcessBuilder(
+                        "/bin/bash", "-c", "exec -a 'daemon: master' " + program + " -c 'echo; read'")
+                .start();
+        try {
+            assertEquals('\n', daemon.getInputStream().read());
+            Files.move(Files.copy(program, directory.resolve("new")), program, StandardCopyOption.ATOMIC_MOVE);
+
+            Probe probe = new ProcessProbe.Running().create(settings(Map.of("path", program.toString())));
+
+            assertEquals(Finding.RUNNING, probe.look(Instant.EPOCH, Duration.ofMinutes(1)));
+        } finally {
+            daemon.destroyForcibly();
+        }
     }
 
     private static PartSettings settings(Map<String, String> values) {

@@ -2,9 +2,11 @@ package io.arewealive.core.fleet.registry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.Ties;
 import io.arewealive.core.records.StoredRecord;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.NodeState;
@@ -22,18 +24,19 @@ class AlertSuppressionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "LEFT, '', 110, RUNNING, true",
-        "LEFT, '', 130, RUNNING, false",
+        "LEFT, '', 110, SERVING, true",
+        "LEFT, '', 130, SERVING, false",
         "LEFT, '', 130, SILENT, true",
-        "OFFLINE, left and did not return, 1, RUNNING, false",
-        "OFFLINE, unreachable, 130, RUNNING, true"
+        "LEFT, '', 130, REFUSED, false",
+        "OFFLINE, left and did not return, 1, SERVING, false",
+        "OFFLINE, unreachable, 130, SERVING, true"
     })
     void stoppedNodeMutesAHostThatAnswersForTwoMinutes(
-            NodeState state, String reason, int seconds, StateCode ofOtherService, boolean isMuted) {
+            NodeState state, String reason, int seconds, Presence ofOtherService, boolean isMuted) {
         NodeStatus away = Statuses.node("db-2", state, reason);
         NodeStatus online = Statuses.node("db-1", NodeState.ONLINE, "");
         var states =
-                new TreeMap<>(Map.of("service/web", onHost(StateCode.SILENT), "service/ssh", onHost(ofOtherService)));
+                new TreeMap<>(Map.of("service/web", onHost(Presence.SILENT), "service/ssh", onHost(ofOtherService)));
         var prober = new Prober(
                 online.id(),
                 "db-1",
@@ -41,13 +44,16 @@ class AlertSuppressionTest {
                 states.navigableKeySet(),
                 new TreeMap<>(),
                 new TreeMap<>(),
+                Optional.empty(),
                 Optional.empty());
         var records = new RegistrySnapshot(
                 states,
                 new TreeMap<>(),
                 new TreeMap<>(Map.of(online.id().toString(), stored(prober))),
                 new TreeMap<>(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                new TreeMap<>(),
+                Map.of());
 
         Optional<String> cause = AlertSuppression.findCause(
                 "service/web",
@@ -59,17 +65,19 @@ class AlertSuppressionTest {
         assertEquals(isMuted, cause.isPresent());
     }
 
-    private static StoredRecord<ServiceRecord> onHost(StateCode code) {
+    private static StoredRecord<ServiceRecord> onHost(Presence presence) {
         return stored(new ServiceRecord(
                 new ServiceInfo("tcp", "tcp", "na", "", "db-2"),
-                code,
+                presence == Presence.SERVING ? StateCode.RUNNING : StateCode.SILENT,
                 Instant.EPOCH,
                 Optional.empty(),
                 Optional.empty(),
                 false,
                 Instant.EPOCH,
                 false,
-                false));
+                false,
+                presence,
+                Ties.NONE));
     }
 
     private static <T> StoredRecord<T> stored(T record) {

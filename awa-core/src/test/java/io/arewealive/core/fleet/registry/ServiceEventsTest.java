@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Flapping;
 import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.ServiceEvents;
 import io.arewealive.core.fleet.service.ServiceEvents.CurrentState;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.Ties;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.Severity;
@@ -25,7 +27,8 @@ class ServiceEventsTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final ServiceInfo SERVICE_INFO = new ServiceInfo("db", "mariadb", "slave", "", "10.0.0.47");
-    private static final Finding SILENT = Finding.of(StateCode.DATABASE_SILENT, "connection refused");
+    private static final Observation SILENT =
+            Observation.of(Finding.of(StateCode.DATABASE_SILENT, "connection refused"));
 
     private Optional<ServiceRecord> stored = Optional.empty();
     private final List<ClusterEventDraft> events = new ArrayList<>();
@@ -34,12 +37,12 @@ class ServiceEventsTest {
     @Test
     @Tag("H5")
     void publishesChangeOnceWithPreviousState() {
-        update(Finding.RUNNING, 0, false);
-        update(Finding.RUNNING, 1, false);
+        update(Observation.HEALTHY, 0, false);
+        update(Observation.HEALTHY, 1, false);
         assertEquals(List.of(), events);
 
         update(SILENT, 2, false);
-        update(Finding.of(StateCode.DATABASE_SILENT, "no route to host"), 3, false);
+        update(Observation.of(Finding.of(StateCode.DATABASE_SILENT, "no route to host")), 3, false);
 
         assertEquals(1, events.size());
         ClusterEventDraft event = events.get(0);
@@ -73,12 +76,20 @@ class ServiceEventsTest {
 
     @Test
     void storesNewDescriptionWithoutEvent() {
-        update(Finding.RUNNING, 0, false);
+        update(Observation.HEALTHY, 0, false);
         var master = new ServiceInfo("db", "mariadb", "master", "", "10.0.0.47");
 
         stored = ServiceEvents.of(
                         stored,
-                        new CurrentState(Level.SERVICES, "node11", master, Finding.RUNNING, flapping, NOON, false),
+                        new CurrentState(
+                                Level.SERVICES,
+                                "node11",
+                                master,
+                                Observation.HEALTHY,
+                                flapping,
+                                NOON,
+                                false,
+                                Ties.NONE),
                         false,
                         Optional.empty())
                 .map(ServiceEvents::record);
@@ -88,11 +99,12 @@ class ServiceEventsTest {
 
     @Test
     void doesNotAlertIfNodeOfServiceIsOffline() {
-        update(Finding.RUNNING, 0, false);
+        update(Observation.HEALTHY, 0, false);
 
         ClusterEventDraft event = ServiceEvents.of(
                         stored,
-                        new CurrentState(Level.SERVICES, "node11", SERVICE_INFO, SILENT, flapping, NOON, false),
+                        new CurrentState(
+                                Level.SERVICES, "node11", SERVICE_INFO, SILENT, flapping, NOON, false, Ties.NONE),
                         false,
                         Optional.of("db-2 is offline"))
                 .flatMap(ServiceEvents::notice)
@@ -105,15 +117,15 @@ class ServiceEventsTest {
     /** While a service is flapping, its state is still recorded, but without events. */
     @Test
     void publishesOnlyStartAndEndOfFlapping() {
-        update(Finding.RUNNING, 0, false);
+        update(Observation.HEALTHY, 0, false);
         for (int i = 1; i <= 100; i++) {
             flapping = flapping.withChange(NOON.plusSeconds(i).toEpochMilli());
-            update(i % 2 == 0 ? Finding.RUNNING : SILENT, i, false);
+            update(i % 2 == 0 ? Observation.HEALTHY : SILENT, i, false);
         }
         assertEquals(Flapping.START_THRESHOLD, events.size());
         assertEquals(Severity.CRITICAL, events.get(Flapping.START_THRESHOLD - 1).severity());
 
-        for (Finding now : List.of(SILENT, Finding.RUNNING, SILENT)) {
+        for (Observation now : List.of(SILENT, Observation.HEALTHY, SILENT)) {
             int second =
                     (int) Duration.between(NOON, stored.orElseThrow().since()).toSeconds() + 10;
             update(now, second, false);
@@ -124,7 +136,7 @@ class ServiceEventsTest {
         Instant later = NOON.plus(Duration.ofHours(1));
         assertEquals(true, flapping.isSteady(later.toEpochMilli()));
         flapping = Flapping.NONE;
-        update(Finding.RUNNING, 3_600, false);
+        update(Observation.HEALTHY, 3_600, false);
 
         assertEquals(Flapping.START_THRESHOLD + 1, events.size());
         assertEquals(
@@ -137,15 +149,15 @@ class ServiceEventsTest {
         update(SILENT, 0, false);
         for (int i = 1; i <= Flapping.START_THRESHOLD; i++) {
             flapping = flapping.withChange(NOON.plusSeconds(i).toEpochMilli());
-            update(i % 2 == 0 ? SILENT : Finding.RUNNING, i, false);
+            update(i % 2 == 0 ? SILENT : Observation.HEALTHY, i, false);
         }
 
         assertEquals(Severity.WARNING, events.get(events.size() - 1).severity());
     }
 
-    private void update(Finding finding, int second, boolean isNew) {
+    private void update(Observation finding, int second, boolean isNew) {
         var state = new CurrentState(
-                Level.SERVICES, "node11", SERVICE_INFO, finding, flapping, NOON.plusSeconds(second), false);
+                Level.SERVICES, "node11", SERVICE_INFO, finding, flapping, NOON.plusSeconds(second), false, Ties.NONE);
         ServiceEvents.of(stored, state, isNew, Optional.empty()).ifPresent(change -> {
             stored = ServiceRecords.STATES.find("service/node11", ServiceRecords.STATES.write(change.record()));
             assertEquals(change.record(), stored.orElseThrow());

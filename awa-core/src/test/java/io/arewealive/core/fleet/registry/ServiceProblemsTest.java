@@ -85,7 +85,9 @@ class ServiceProblemsTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                new TreeMap<>(Map.of(1L, new StoredRecord<>(1, 0, Optional.of(action), Optional.empty()))));
+                new TreeMap<>(Map.of(1L, new StoredRecord<>(1, 0, Optional.of(action), Optional.empty()))),
+                new TreeMap<>(),
+                Map.of());
         var cluster = new LocalCluster(1);
         cluster.start(1, true);
         cluster.settle(Duration.ofSeconds(5), 1);

@@ -2,9 +2,12 @@ package io.arewealive.core.fleet.registry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.core.fleet.service.Handling;
+import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.Ties;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,17 +28,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UnreliableStatesTest {
     @ParameterizedTest
-    @CsvSource({
-        "http, 127.0.0.1, 10.0.0., 1",
-        "http, 10.0.0.9, 10.0.0., 0",
-        "command, 127.0.0.1, 10.0.0., 0",
-        "http, localhost, 127.0.0., 0"
-    })
-    void warnsOfALocalServiceOnSeveralHosts(String kind, String host, String network, int warnings) {
+    @CsvSource({"true, 10.0.0., 1", "false, 10.0.0., 0", "true, 127.0.0., 0"})
+    void warnsOfALocalServiceOnSeveralHosts(boolean examinesOwnHost, String network, int warnings) {
         var records = new TreeMap<>(Map.of(
                 "service/web",
                 new ServiceRecord(
-                        new ServiceInfo(kind, kind, "na", "", host),
+                        new ServiceInfo("shop", "shop", "na", "", "127.0.0.1"),
                         StateCode.RUNNING,
                         Instant.EPOCH,
                         Optional.empty(),
@@ -42,7 +41,9 @@ class UnreliableStatesTest {
                         false,
                         Instant.EPOCH,
                         false,
-                        false)));
+                        false,
+                        Presence.SERVING,
+                        Ties.NONE)));
         List<NodeStatus> nodes = List.of(node(network + 1), node(network + 2));
         List<Prober> probers = nodes.stream()
                 .map(node -> new Prober(
@@ -52,7 +53,9 @@ class UnreliableStatesTest {
                         records.navigableKeySet(),
                         new TreeMap<>(),
                         new TreeMap<>(),
-                        Optional.empty()))
+                        Optional.empty(),
+                        Optional.of(new Prober.Bindings(
+                                examinesOwnHost ? Map.of("service/web", Set.of(Handling.PROBE)) : Map.of(), Map.of()))))
                 .toList();
 
         assertEquals(

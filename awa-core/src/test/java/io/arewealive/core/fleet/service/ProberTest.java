@@ -78,6 +78,7 @@ class ProberTest {
                 new TreeSet<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
+                Optional.empty(),
                 Optional.empty());
         assertNotEquals(
                 first,
@@ -94,7 +95,8 @@ class ProberTest {
                 each.services(),
                 each.actions(),
                 each.fingerprints(),
-                Optional.of(each.services()));
+                Optional.of(each.services()),
+                Optional.empty());
     }
 
     private static Map<String, String> assignments(List<Prober> available) {
@@ -116,6 +118,7 @@ class ProberTest {
                 new TreeSet<>(services),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                Optional.of(new TreeSet<>(unreachable)));
+                Optional.of(new TreeSet<>(unreachable)),
+                Optional.empty());
     }
 }

@@ -4,6 +4,7 @@ import io.arewealive.check.CheckSeal;
 import io.arewealive.check.CheckTerms;
 import io.arewealive.check.Checks;
 import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.core.fleet.check.CheckDefinition;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.List;
 import java.util.UUID;
 
 /** Reads files with check definitions, and signs their contents. */
@@ -36,11 +38,23 @@ public final class CheckFile {
     public static String read(Shell shell, String name) {
         // The parser takes gossipcheck's "-file=NAME" for "-f" with the value "ile=NAME".
         boolean isOfGossipcheck = name.startsWith(REST_OF_OPTION) && !Files.exists(path(shell, name));
-        return TextFile.read(
+        String checks = TextFile.read(
                 shell,
                 isOfGossipcheck ? name.substring(REST_OF_OPTION.length()) : name,
                 MAX_BYTES,
                 "checks in JSON, or - for the standard input");
+        warnings(checks).forEach(warning -> shell.say("warning: " + warning));
+        return checks;
+    }
+
+    private static List<String> warnings(String checks) {
+        try {
+            return CheckDefinition.read(checks).stream()
+                    .flatMap(check -> check.warnings().stream())
+                    .toList();
+        } catch (IllegalArgumentException e) { // the server reports that
+            return List.of();
+        }
     }
 
     private static Path path(Shell shell, String name) {

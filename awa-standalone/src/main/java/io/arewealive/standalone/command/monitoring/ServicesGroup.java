@@ -104,7 +104,9 @@ public final class ServicesGroup extends Group {
         }
     }
 
-    @Command(name = "delete", description = "Stop monitoring a service that was added.")
+    @Command(
+            name = "delete",
+            description = "Stop monitoring a service that was added, or forget one that no node has any longer.")
     private static final class DeleteCommand extends ServerCommand {
 
         @Parameters(paramLabel = "NAME", description = "Name of the service.")

@@ -141,14 +141,18 @@ public final class ConfigGroup extends Group {
                 ControlDirectory packages = ControlDirectory.check(config);
                 Stream.concat(config.warnings().stream(), packages.warnings().stream())
                         .forEach(warning -> shell.say("warning: " + warning));
-                ScriptVariables.refusals(config).forEach(why -> shell.say("warning: " + why));
+                List<String> refusals = ScriptVariables.refusals(config);
+                Stream.concat(refusals.stream(), ContestedUnits.warnings(config, packages).stream())
+                        .forEach(why -> shell.say("warning: " + why));
                 if (!packages.errors().isEmpty()) {
                     throw new ConfigException(packages.errors());
                 }
                 shell.print(
                         printing.json()
                                 ? JsonText.pretty(RecordJson.list("problems", List.of()))
-                                : "the settings are valid");
+                                : refusals.isEmpty()
+                                        ? "the settings are valid"
+                                        : "a server would start, but could not use all package files");
                 return Exit.DONE;
             } catch (ConfigException e) {
                 if (!printing.json()) {

@@ -1,4 +1,4 @@
-package io.arewealive.core.fleet.probe;
+package io.arewealive.core.fleet.monitor;
 
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.records.RecordSnapshot;

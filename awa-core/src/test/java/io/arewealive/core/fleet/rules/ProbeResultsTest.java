@@ -1,7 +1,8 @@
-package io.arewealive.core.fleet.service;
+package io.arewealive.core.fleet.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
 import java.util.Optional;
@@ -12,34 +13,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("H4")
 class ProbeResultsTest {
 
-    private static final Finding SILENT = Finding.of(StateCode.SILENT, "connection refused");
+    private static final Observation SILENT = Observation.of(Finding.of(StateCode.SILENT, "no answer"));
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 5})
     void confirmsFailureAfterRetries(int retries) {
         var results = new ProbeResults(retries);
-        results.add(Finding.RUNNING);
+        results.add(Observation.HEALTHY);
         for (int probe = 0; probe < retries; probe++) {
             results.add(SILENT);
-            assertEquals(Optional.of(Finding.RUNNING), results.confirmed(), "probe " + probe);
+            assertEquals(Optional.of(Observation.HEALTHY), results.confirmed(), "probe " + probe);
         }
 
         results.add(SILENT);
         assertEquals(Optional.of(SILENT), results.confirmed());
 
-        results.add(Finding.RUNNING);
-        assertEquals(Optional.of(Finding.RUNNING), results.confirmed(), "a running service is confirmed immediately");
+        results.add(Observation.HEALTHY);
+        assertEquals(
+                Optional.of(Observation.HEALTHY), results.confirmed(), "a running service is confirmed immediately");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5})
     void successResetsNumberOfFailures(int retries) {
         var results = new ProbeResults(retries);
-        results.add(Finding.RUNNING);
+        results.add(Observation.HEALTHY);
         for (int i = 0; i < 20; i++) {
-            results.add(i % (retries + 1) == retries ? Finding.RUNNING : SILENT);
+            results.add(i % (retries + 1) == retries ? Observation.HEALTHY : SILENT);
         }
 
-        assertEquals(Optional.of(Finding.RUNNING), results.confirmed());
+        assertEquals(Optional.of(Observation.HEALTHY), results.confirmed());
     }
 }

@@ -1,26 +1,21 @@
-package io.arewealive.core.fleet.probe;
+package io.arewealive.core.fleet.monitor;
 
-import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.base.values.Units;
-import io.arewealive.core.fleet.service.MonitoredService;
-import io.arewealive.core.fleet.service.ProbeResults;
+import io.arewealive.core.fleet.probe.ProbeCalls;
+import io.arewealive.core.fleet.rules.TargetController;
+import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.ServiceDefinition;
-import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.show.FailureText;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -28,20 +23,16 @@ import java.util.function.Supplier;
  * Probes services, each at its own interval and on a thread of its own, so that a hanging probe delays no other. All methods must be called
  * by the same thread; probe threads only hand over their results.
  */
-final class ProbeScheduler implements AutoCloseable {
+final class ProbeScheduler {
 
     /** Probes that become due within this time start together, because waking a thread costs more than a probe. */
     private static final long BATCH_NANOS = Duration.ofMillis(10).toNanos();
 
-    private static final Duration CONFIRMATION_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MAX_FIRST_DELAY = Duration.ofSeconds(1);
+
     /** The time until the next probe of a service whose state could not be determined. */
     private static final Duration UNKNOWN_RETRY_INTERVAL = Duration.ofSeconds(4);
 
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
-    /** The maximum number of services. */
-    static final int MAX_SERVICES = 1_000;
-
-    private static final int MAX_MESSAGE_LENGTH = 200;
     private static final long NEVER = Long.MAX_VALUE;
     /**
      * After its timeout and this time, a probe that does not return is abandoned, and the service is probed on another thread. The time
@@ -54,22 +45,22 @@ final class ProbeScheduler implements AutoCloseable {
     private final LongSupplier nanos;
     private final Supplier<Instant> wall;
     private final Runnable wake;
-    private final ThreadPoolExecutor probeThreads;
-    private final Map<MonitoredService, ServiceSchedule> schedules = new HashMap<>();
+    private final Executor probeThreads;
+    private final Map<TargetController, ServiceSchedule> schedules = new HashMap<>();
     private final PriorityQueue<ServiceSchedule> due =
             new PriorityQueue<>((one, other) -> Long.signum(one.dueNanos - other.dueNanos));
-    private final Map<ServiceSchedule, ProbeRun> running = new HashMap<>();
+    private final Map<ServiceSchedule, ProbeRun> running = new LinkedHashMap<>();
     private final Queue<ProbeRun> completed = new ConcurrentLinkedQueue<>();
     private boolean hasNewResults;
 
     /** The schedule of one service. */
     private static final class ServiceSchedule {
-        private final MonitoredService service;
+        private final TargetController service;
         private long dueNanos;
         /** The number of abandoned probes that still occupy a thread. */
         private int abandonedProbes;
 
-        private ServiceSchedule(MonitoredService service) {
+        private ServiceSchedule(TargetController service) {
             this.service = service;
         }
     }
@@ -81,7 +72,7 @@ final class ProbeScheduler implements AutoCloseable {
         private final Optional<StateCode> expected;
         private boolean isLate;
         private boolean isAbandoned;
-        private volatile Finding finding = Finding.RUNNING;
+        private volatile Observation finding = Observation.HEALTHY;
 
         // guarded by this
         private Thread thread = Thread.currentThread();
@@ -90,7 +81,7 @@ final class ProbeScheduler implements AutoCloseable {
         private ProbeRun(ServiceSchedule round, long beganNanos) {
             this.schedule = round;
             this.startNanos = beganNanos;
-            this.expected = round.service.results().confirmed().map(Finding::code);
+            this.expected = round.service.confirmedCode();
         }
 
         @Override
@@ -119,49 +110,36 @@ final class ProbeScheduler implements AutoCloseable {
     }
 
     /** @param wake called when a probe returns a state other than the confirmed one, so that it is processed immediately */
-    ProbeScheduler(Threads threads, LongSupplier nanos, Supplier<Instant> wall, Runnable wake) {
+    ProbeScheduler(Executor probeThreads, LongSupplier nanos, Supplier<Instant> wall, Runnable wake) {
         this.nanos = nanos;
         this.wall = wall;
         this.wake = wake;
-        this.probeThreads = new ThreadPoolExecutor(
-                0,
-                MAX_SERVICES,
-                IDLE_TIMEOUT.toSeconds(),
-                TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
-                threads.factory("awa-probe-" + threads.node()));
+        this.probeThreads = probeThreads;
     }
 
-    /** Returns the message of an exception in one line for people. */
-    static String reason(Throwable e) {
-        if (e instanceof UnknownHostException && !String.valueOf(e.getMessage()).contains(" ")) {
-            return "the name " + e.getMessage() + " is not known"; // the message of Java is only the name
-        }
-        String message = FailureText.of(e);
-        String line = message.lines().findFirst().orElse(message).strip();
-        return line.length() > MAX_MESSAGE_LENGTH ? line.substring(0, MAX_MESSAGE_LENGTH) + "…" : line;
+    boolean isProbed(TargetController service) {
+        return schedules.containsKey(service);
     }
 
-    /** Sets whether this node monitors the service. */
-    void setResponsible(MonitoredService service, boolean isTurn) {
+    /** Sets whether this node probes the service. */
+    void setProbed(TargetController service, boolean isTurn) {
         if (isTurn && !schedules.containsKey(service)) {
             var schedule = new ServiceSchedule(service);
             long interval = service.definition().service().interval().toNanos();
             schedule.dueNanos = nanos.getAsLong()
                     + Math.floorMod(
                             service.definition().name().hashCode() * 31L,
-                            Math.min(interval, CONFIRMATION_INTERVAL.toNanos()));
+                            Math.min(interval, MAX_FIRST_DELAY.toNanos()));
             schedules.put(service, schedule);
             due.add(schedule);
         } else if (!isTurn && schedules.containsKey(service)) {
             ServiceSchedule schedule = schedules.remove(service);
             due.remove(schedule);
-            service.reset();
         }
     }
 
     /** Probes a service as soon as possible, because the state of another one depends on it. */
-    void probeSoon(MonitoredService service) {
+    void probeSoon(TargetController service) {
         ServiceSchedule schedule = schedules.get(service);
         if (schedule != null
                 && schedule.dueNanos - nanos.getAsLong() > 0
@@ -172,11 +150,10 @@ final class ProbeScheduler implements AutoCloseable {
         }
     }
 
-    /** Probes a service now and accepts the result without retries, because an action has changed the service. */
-    void probeNow(MonitoredService service) {
+    /** Probes a service now, because an action has changed the service. */
+    void probeNow(TargetController service) {
         ServiceSchedule schedule = schedules.get(service);
         if (schedule != null) {
-            service.expectChange();
             ProbeRun last = running.remove(schedule);
             if (last != null) { // it may have seen the state before or during the action
                 last.isLate = true;
@@ -189,11 +166,8 @@ final class ProbeScheduler implements AutoCloseable {
         }
     }
 
-    /**
-     * Processes the results and starts the probes that are due. Returns the time in nanoseconds at which to call this again unless there is
-     * a notification before.
-     */
-    long processDue() {
+    /** Passes the results to the controllers, also those of probes that have exceeded their time. */
+    void collectResults() {
         for (ProbeRun run = completed.poll(); run != null; run = completed.poll()) {
             running.remove(run.schedule, run);
             run.schedule.abandonedProbes -= run.isAbandoned ? 1 : 0;
@@ -203,6 +177,11 @@ final class ProbeScheduler implements AutoCloseable {
         }
         long now = nanos.getAsLong();
         running.values().forEach(run -> checkTimeout(run, now));
+    }
+
+    /** Starts the probes that are due. Returns when to collect results again unless there is a notification before. */
+    long startDue() {
+        long now = nanos.getAsLong();
         while (!due.isEmpty() && due.peek().dueNanos - now <= 0) {
             ServiceSchedule schedule = due.remove();
             start(schedule, now);
@@ -216,7 +195,7 @@ final class ProbeScheduler implements AutoCloseable {
         return Math.min(late, next);
     }
 
-    /** Returns whether the confirmed state of a service has changed since the last call. */
+    /** Returns whether a controller has something to decide since the last call. */
     boolean takeNewResults() {
         boolean had = hasNewResults;
         hasNewResults = false;
@@ -235,9 +214,8 @@ final class ProbeScheduler implements AutoCloseable {
         }
     }
 
-    private static Finding noResponse(ServiceDefinition definition) {
-        return Finding.of(
-                ProbeCalls.silent(definition.probe()), "no answer within " + Units.format(definition.probeTimeout()));
+    private static Observation noResponse(ServiceDefinition definition) {
+        return ProbeCalls.timedOut(definition.probe(), definition.probeTimeout());
     }
 
     private void start(ServiceSchedule schedule, long now) {
@@ -262,31 +240,28 @@ final class ProbeScheduler implements AutoCloseable {
                 probeThreads.execute(run);
             } catch (RejectedExecutionException e) {
                 running.remove(schedule); // the next one is tried when it is due
-                addResult(schedule, Finding.of(StateCode.UNKNOWN, "too many other probes hang"));
+                addResult(schedule, Observation.unknown("too many other probes hang"));
             }
         }
         reschedule(schedule, now);
     }
 
-    private void addResult(ServiceSchedule schedule, Finding finding) {
+    private void addResult(ServiceSchedule schedule, Observation finding) {
         if (schedules.get(schedule.service) != schedule) {
             return; // another node monitors it now
         }
-        ProbeResults findings = schedule.service.results();
-        boolean wasInDoubt = findings.isInDoubt();
-        Optional<StateCode> before = findings.confirmed().map(Finding::code);
-        schedule.service.addResult(finding, nanos.getAsLong());
-        hasNewResults |= !findings.confirmed().map(Finding::code).equals(before);
+        Duration before = schedule.service.interval();
+        hasNewResults |= schedule.service.observed(finding, nanos.getAsLong(), wall.get());
+        Duration interval = schedule.service.interval();
         boolean wasNotSeen = finding.code() == StateCode.UNKNOWN; // as when too many programs run
-        if (((!wasInDoubt && findings.isInDoubt()) || wasNotSeen) && due.remove(schedule)) {
+        if ((interval.compareTo(before) < 0 || wasNotSeen) && due.remove(schedule)) {
             schedule.dueNanos = nanos.getAsLong(); // to confirm the state sooner
-            reschedule(schedule, schedule.dueNanos, wasNotSeen ? UNKNOWN_RETRY_INTERVAL : CONFIRMATION_INTERVAL);
+            reschedule(schedule, schedule.dueNanos, wasNotSeen ? UNKNOWN_RETRY_INTERVAL : interval);
         }
     }
 
     private void reschedule(ServiceSchedule schedule, long now) {
-        Duration interval = schedule.service.definition().service().interval();
-        reschedule(schedule, now, schedule.service.results().isInDoubt() ? CONFIRMATION_INTERVAL : interval);
+        reschedule(schedule, now, schedule.service.interval());
     }
 
     private void reschedule(ServiceSchedule schedule, long now, Duration most) {
@@ -297,11 +272,5 @@ final class ProbeScheduler implements AutoCloseable {
         if (schedules.get(schedule.service) == schedule) {
             due.add(schedule);
         }
-    }
-
-    /** Interrupts the running probes and does not wait for them. */
-    @Override
-    public void close() {
-        probeThreads.shutdownNow();
     }
 }

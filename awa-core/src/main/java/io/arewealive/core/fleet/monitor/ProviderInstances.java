@@ -1,7 +1,9 @@
-package io.arewealive.core.fleet.probe;
+package io.arewealive.core.fleet.monitor;
 
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.fleet.probe.InstanceProbe;
+import io.arewealive.core.fleet.probe.TcpProbe;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.ServiceAction;
 import io.arewealive.core.fleet.service.ServiceDefinition;

@@ -1,6 +1,6 @@
-package io.arewealive.core.fleet.service;
+package io.arewealive.core.fleet.rules;
 
-import io.arewealive.heartbeat.Finding;
+import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.heartbeat.StateCode;
 import java.util.Optional;
 
@@ -8,17 +8,17 @@ import java.util.Optional;
  * Derives the confirmed state of a service from its probe results. A running service is confirmed immediately; any other state after as
  * many further results with a failure as the service has retries ("State Types", Nagios Core 4 documentation).
  */
-public final class ProbeResults {
+final class ProbeResults {
 
     private final int retries;
-    private Optional<Finding> confirmed = Optional.empty();
+    private Optional<Observation> confirmed = Optional.empty();
     private int unconfirmedResults;
 
-    public ProbeResults(int retries) {
+    ProbeResults(int retries) {
         this.retries = retries;
     }
 
-    public void add(Finding finding) {
+    void add(Observation finding) {
         if (matchesConfirmed(finding)) {
             confirmed = Optional.of(finding); // the reason may have changed
             unconfirmedResults = 0;
@@ -29,22 +29,22 @@ public final class ProbeResults {
     }
 
     /** Discards the confirmed state and confirms the next result without retries, because an action is changing the service. */
-    public void expectChange() {
+    void expectChange() {
         confirmed = Optional.empty();
         unconfirmedResults = retries;
     }
 
-    private boolean matchesConfirmed(Finding finding) {
+    private boolean matchesConfirmed(Observation finding) {
         return confirmed.filter(now -> now.code() == finding.code()).isPresent();
     }
 
     /** Returns whether the last result differs from the confirmed state and is not confirmed yet. */
-    public boolean isInDoubt() {
+    boolean isInDoubt() {
         return unconfirmedResults > 0;
     }
 
     /** Returns the last confirmed result; empty until there is one. */
-    public Optional<Finding> confirmed() {
+    Optional<Observation> confirmed() {
         return confirmed;
     }
 }

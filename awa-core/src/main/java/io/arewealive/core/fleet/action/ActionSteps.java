@@ -1,0 +1,128 @@
+package io.arewealive.core.fleet.action;
+
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.Presence;
+import io.arewealive.core.fleet.service.ServiceDefinition;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+
+/**
+ * The steps of an action on a service or an instance, which verify that the target reaches the intended state. An ambiguous result of a probe proves
+ * neither success nor failure. Has no side effects.
+ *
+ * @param target its definition on the node that runs the action
+ * @param isServing tells by its key whether another target is stored as serving
+ */
+public record ActionSteps(ServiceDefinition target, Predicate<String> isServing) {
+
+    /** An error may come from a daemon that drains, which would block the start, or from a proxy, which never falls silent. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
+
+    /** The service that takes over may have been restarted a moment ago, and not been probed since. */
+    private static final Duration NEXT_PROBE_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** Returns the first step. */
+    public Step of(ActionOrder order, long nanos) {
+        return switch (order.type()) {
+            case START ->
+                target.level() == Level.SERVICES
+                        ? new Step.Observe((found, now) -> found.serves() ? Step.DONE : start(ActionType.START))
+                        : start(ActionType.START);
+            case STOP, REMOVE -> stop(order.type(), this::isGone, Step.DONE);
+            case RESTART -> restart();
+            case PROMOTE ->
+                new Step.Observe((found, now) -> found.serves()
+                        ? run(ActionType.PROMOTE, end -> Step.DONE)
+                        : Step.failed("it is not running, so it cannot become the master"));
+            case DEMOTE -> demote(order, nanos, nanos + NEXT_PROBE_TIMEOUT.toNanos());
+            case INSTALL, BOOTSTRAP -> run(order.type(), end -> Step.DONE);
+        };
+    }
+
+    /** Returns the first step of an automatic restart. Its request may have been delayed, so the failure is verified once more. */
+    public Step ofRepair() {
+        return new Step.Observe((found, nanos) ->
+                found.justifies(Evidence.RESTART) ? restart() : Step.failed("it has not begun: the failure is over"));
+    }
+
+    private static Step run(ActionType command, LongFunction<Step> next) {
+        return new Step.Run(
+                command, (failure, nanos) -> failure.map(Step::failed).orElseGet(() -> next.apply(nanos)));
+    }
+
+    private Step restart() {
+        return target.actions().containsKey(ActionType.RESTART.word())
+                ? start(ActionType.RESTART)
+                : stop(ActionType.STOP, found -> !found.serves(), start(ActionType.START));
+    }
+
+    /** Does not wait for an instance, which takes long: actions that need it wait for its state. */
+    private Step start(ActionType command) {
+        return run(
+                command,
+                nanos -> target.level() == Level.INSTANCES
+                        ? Step.DONE
+                        : Step.until(
+                                Observation::serves,
+                                nanos + target.actionTimeout().toNanos(),
+                                (last, end) -> last.serves()
+                                        ? Step.DONE
+                                        : Step.failed(
+                                                "its command succeeded, but it does not respond: " + last.text())));
+    }
+
+    /**
+     * Runs the command even if the target does not serve, because it may hang.
+     *
+     * @param excuses the results after which a failure of the command is ignored, if the target did not serve before it either
+     */
+    private Step stop(ActionType command, Predicate<Observation> excuses, Step next) {
+        return new Step.Observe((before, began) -> new Step.Run(command, (failure, nanos) -> {
+            if (failure.isEmpty()) {
+                return awaitEnd(nanos, next);
+            }
+            Step failed = Step.failed(failure.get());
+            return before.serves() ? failed : new Step.Observe((after, now) -> excuses.test(after) ? next : failed);
+        }));
+    }
+
+    /** A final stop mutes the alert, so it needs proof. Silence is all that a machine without a status command can show. */
+    private boolean isGone(Observation found) {
+        return found.presence() == Presence.ABSENT
+                || found.presence() == Presence.REFUSED
+                || (found.presence() == Presence.SILENT && target.level() == Level.INSTANCES);
+    }
+
+    private Step awaitEnd(long nanos, Step next) {
+        Duration timeout = target.actionTimeout();
+        return Step.until(found -> !found.serves(), nanos + timeout.toNanos(), (last, now) -> {
+            if (last.serves()) {
+                return Step.failed("its command succeeded, but it still responds");
+            }
+            long endNanos = now + Math.min(DRAIN_TIMEOUT.toNanos(), timeout.toNanos());
+            return isSilent(last) ? next : Step.until(ActionSteps::isSilent, endNanos, (any, end) -> next);
+        });
+    }
+
+    private static boolean isSilent(Observation found) {
+        return found.presence() != Presence.ANSWERING && !found.serves();
+    }
+
+    /** Requires that the service which takes over is running. */
+    private Step demote(ActionOrder order, long nanos, long endNanos) {
+        Optional<String> missing = order.counterpart()
+                .filter(other -> !isServing.test(order.level().key(other)));
+        if (missing.isEmpty()) {
+            return run(ActionType.DEMOTE, end -> Step.DONE);
+        }
+        return nanos - endNanos > 0
+                ? Step.failed(missing.get() + " is not running, so " + order.name() + " keeps its role")
+                : new Step.Pause(POLL_INTERVAL, later -> demote(order, later, endNanos));
+    }
+}

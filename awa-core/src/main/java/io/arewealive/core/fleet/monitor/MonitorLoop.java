@@ -1,0 +1,314 @@
+package io.arewealive.core.fleet.monitor;
+
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.fleet.action.Action;
+import io.arewealive.core.fleet.action.ActionEvents;
+import io.arewealive.core.fleet.action.ActionProgress.Assignment;
+import io.arewealive.core.fleet.execution.ActionExecutor;
+import io.arewealive.core.fleet.registry.ActionRecords;
+import io.arewealive.core.fleet.registry.RegistrySnapshot;
+import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.rules.Decision;
+import io.arewealive.core.fleet.rules.FailureCrossCheck;
+import io.arewealive.core.fleet.rules.FleetView;
+import io.arewealive.core.fleet.rules.TargetController;
+import io.arewealive.core.fleet.service.CheckRepair;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.RestartRecord;
+import io.arewealive.core.fleet.service.ServiceDefinition;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.core.records.StoredRecord;
+import io.arewealive.heartbeat.ActionStatus.ActionState;
+import io.arewealive.heartbeat.StateCode;
+import io.arewealive.kv.KvWrite;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Feeds the controllers of this node with the results of probes and the state of the cluster, and executes their decisions. It has no thread: one
+ * caller calls {@link #step} when that is due, or when it is woken. The other methods are thread-safe.
+ */
+public final class MonitorLoop {
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ControllerContext context;
+    private final Executor workers;
+    private final Runnable wake;
+    private final BiConsumer<String, Runnable> isolation;
+    private final FailureCrossCheck crossCheck = new FailureCrossCheck();
+    private final ProbeScheduler scheduler;
+    private final Targets targets;
+    private final Map<String, DefinitionSource> sources = new ConcurrentHashMap<>();
+    private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
+    private final Set<String> writing = ConcurrentHashMap.newKeySet();
+    private long updateNanos;
+    private Optional<ProberInputs> verified = Optional.empty();
+
+    /** What the record of this node depends on. Comparing the records of a thousand services every second would be expensive. */
+    private record ProberInputs(long revision, long changes, String name, Set<String> unreachable) {}
+
+    /**
+     * Creates the loop.
+     *
+     * @param workers run probes and the actions of checks
+     * @param mayStop whether the machine with a name may stop without a request
+     * @param wake has {@link #step} called soon; called on any thread
+     * @param isolation runs a named part of a step, so that its failure does not end the others
+     */
+    public MonitorLoop(
+            ControllerContext context,
+            Executor workers,
+            Predicate<String> mayStop,
+            Runnable wake,
+            BiConsumer<String, Runnable> isolation) {
+        this.context = context;
+        this.workers = workers;
+        this.wake = wake;
+        this.isolation = isolation;
+        this.scheduler = new ProbeScheduler(workers, context.nanos(), context.wall(), wake);
+        this.targets = new Targets(
+                definition -> new TargetController(definition, mayStop.test(definition.name()), crossCheck),
+                target -> scheduler.setProbed(target, false));
+        this.updateNanos = now();
+    }
+
+    public void add(ServiceDefinition definition) {
+        post(() -> targets.addOwn(definition));
+    }
+
+    void remove(String key) {
+        post(() -> targets.removeOwn(key));
+    }
+
+    public void addSource(String name, DefinitionSource source) {
+        sources.put(name, source);
+    }
+
+    void removeSource(String name, DefinitionSource source) {
+        sources.remove(name, source);
+    }
+
+    /** Returns the definition of a target by its key. */
+    public Optional<ServiceDefinition> find(String key) {
+        return targets.find(key).map(TargetController::definition);
+    }
+
+    /** Probes a target ahead of its time, unless it is known to be healthy. */
+    void refresh(String key) {
+        if (targets.find(key).isPresent()) {
+            post(() -> targets.find(key)
+                    .filter(target -> !target.confirmedCode().equals(Optional.of(StateCode.RUNNING)))
+                    .ifPresent(scheduler::probeSoon));
+        }
+    }
+
+    private void post(Runnable change) {
+        inbox.add(change);
+        wake.run();
+    }
+
+    /** Returns when to call this again; empty if there is nothing to monitor. */
+    public OptionalLong step() {
+        boolean isDue = !inbox.isEmpty() || now() - updateNanos >= 0;
+        for (Runnable change = inbox.poll(); change != null; change = inbox.poll()) {
+            change.run();
+        }
+        scheduler.collectResults();
+        if (scheduler.takeNewResults() || isDue) {
+            updateNanos = now() + INTERVAL_NANOS;
+            if (update() && inbox.isEmpty()) {
+                updateNanos = now();
+                return OptionalLong.empty();
+            }
+        }
+        return OptionalLong.of(Math.min(scheduler.startDue(), updateNanos));
+    }
+
+    /** Returns whether there is nothing to monitor. A node that cannot write keeps its targets: a check may have to free its full disk. */
+    private boolean update() {
+        NodeSnapshot snapshot = context.snapshot().get();
+        // Read before the definitions, so that results of an older definition never overwrite a newer record.
+        RecordSnapshot all = context.records().snapshot();
+        var view = new FleetView(all, snapshot, context.wall().get());
+        if (view.isCurrent()) {
+            sources.forEach((name, source) -> isolation.accept(
+                    "the reading of definitions to monitor", () -> targets.follow(name, source.definitions(all))));
+            targets.retainSources(sources.keySet());
+        }
+        boolean canWrite = view.isCurrent() && isProberStored(view);
+        if (canWrite && isFirstProber(view)) {
+            isolation.accept(
+                    "the deletion of obsolete states",
+                    () -> ObsoleteRecords.of(view).forEach(this::write));
+        }
+        for (TargetController target : targets.all()) {
+            if (canWrite) {
+                scheduler.setProbed(target, target.assign(view));
+            }
+            if (scheduler.isProbed(target)) {
+                isolation.accept("the monitoring of " + target.definition().key(), () -> {
+                    for (Decision decision :
+                            target.decide(view, targets.dependencyOf(target.definition()), canWrite, now())) {
+                        execute(target, decision, view, all);
+                    }
+                });
+            }
+        }
+        RegistrySnapshot records = view.records();
+        return canWrite
+                && targets.all().isEmpty()
+                && (records.states().isEmpty() || !records.probers().isEmpty());
+    }
+
+    /** Stores what this node monitors, if that has changed. Returns whether it had not. */
+    private boolean isProberStored(FleetView view) {
+        String id = view.status().viewerId().toString();
+        SortedSet<String> unreachable = crossCheck.unreachable(now());
+        Optional<StoredRecord<Prober>> record =
+                Optional.ofNullable(view.records().probers().get(id));
+        var inputs = new ProberInputs(
+                record.map(StoredRecord::revision).orElse(0L),
+                targets.changes(),
+                view.status().viewer(),
+                unreachable);
+        if (verified.equals(Optional.of(inputs))) {
+            return true;
+        }
+        Optional<Prober> stored = record.flatMap(StoredRecord::record);
+        Prober current =
+                targets.describe(view.status(), stored.map(Prober::since).orElse(view.now()), unreachable);
+        Optional<Prober> wanted =
+                Optional.of(current).filter(each -> !each.services().isEmpty());
+        if (wanted.equals(stored)) {
+            verified = Optional.of(inputs);
+            return true;
+        }
+        String key = ServiceRecords.PROBERS.key(id);
+        write(
+                key,
+                new Change(
+                        wanted.isEmpty()
+                                ? new KvWrite.Unset(key)
+                                : new KvWrite.Set(key, ServiceRecords.PROBERS.write(current), 0)));
+        return false;
+    }
+
+    private static boolean isFirstProber(FleetView view) {
+        return view.records().probers().isEmpty()
+                || view.available().stream()
+                        .map(Prober::node)
+                        .min(Comparator.naturalOrder())
+                        .equals(Optional.of(view.status().viewerId()));
+    }
+
+    private void execute(TargetController target, Decision decision, FleetView view, RecordSnapshot all) {
+        String key = target.definition().key();
+        RegistrySnapshot records = view.records();
+        if (decision instanceof Decision.Store store) {
+            KvWrite write = ServiceRecords.STATES.writeAt(
+                    records.stateRevision(key), key, store.change().record());
+            write(
+                    key,
+                    new Change(List.of(write), store.change().notice().stream().toList()));
+        } else if (decision instanceof Decision.EndStop) {
+            write(
+                    ServiceRecords.DESIRED_STATES.key(key),
+                    new Change(records.desiredStateWrite(
+                            key, records.desiredState(key).stopped(false))));
+        } else if (decision instanceof Decision.Restart restart) {
+            if (all.isComplete() && hasRoomForAction(view)) { // one at a time, because each takes the next id
+                write(ActionRecords.LAST_ID.key(""), restart(target.definition(), restart.record(), view, all));
+            }
+        } else if (decision instanceof Decision.RunAction run) {
+            runAction(target, run.cause());
+        } else if (decision instanceof Decision.ProbeSoon soon) {
+            scheduler.probeSoon(soon.target());
+        } else if (decision instanceof Decision.ProbeAgain) {
+            scheduler.probeNow(target);
+        }
+    }
+
+    private static boolean hasRoomForAction(FleetView view) {
+        return view.actions().actions().values().stream()
+                        .filter(action -> action.is(ActionState.RUNNING))
+                        .flatMap(action -> action.progress().assignment().stream())
+                        .filter(turn -> turn.node().equals(view.status().viewerId()))
+                        .count()
+                < ActionExecutor.MAX_RUNNING;
+    }
+
+    /** The write fails if an action has been requested since the snapshot, or the desired state has changed. Later actions wait for this one. */
+    private Change restart(ServiceDefinition service, RestartRecord record, FleetView view, RecordSnapshot all) {
+        String key = service.key();
+        long id = ActionRecords.lastId(all) + 1;
+        var self = new Assignment(view.status().viewerId(), view.status().viewer(), context.incarnation());
+        Action action = Action.repair(id, service.name(), self, view.now());
+        return new Change(
+                List.of(
+                        new KvWrite.RequireRevision(
+                                ServiceRecords.DESIRED_STATES.key(key),
+                                view.records().desiredRevision(key)),
+                        ServiceRecords.RESTARTS.writeAt(all.revision(ServiceRecords.RESTARTS, key), key, record),
+                        ActionRecords.ACTIONS.writeAt(0, ActionRecords.name(id), action),
+                        ActionRecords.LAST_ID.writeAt(all.revision(ActionRecords.LAST_ID, ""), "", id)),
+                List.of(ActionEvents.repairBegins(action, record.reason())));
+    }
+
+    private void runAction(TargetController target, Observation cause) {
+        Consumer<CheckRepair.Result> then = result -> post(() -> {
+            if (target.actionEnded(cause, result, now())) {
+                scheduler.probeNow(target);
+            }
+        });
+        try {
+            workers.execute(() ->
+                    then.accept(tryTo(target.definition().handling().action().orElseThrow(), cause)));
+        } catch (RejectedExecutionException e) {
+            then.accept(new CheckRepair.Result(CheckRepair.Outcome.NOT_RUN, "not run: too many probes hang"));
+        }
+    }
+
+    private static CheckRepair.Result tryTo(CheckRepair action, Observation cause) {
+        try {
+            return action.run(cause);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new CheckRepair.Result(CheckRepair.Outcome.FAILED, "the node was stopped while it ran");
+        } catch (RuntimeException | Error e) { // the controller must learn of the end
+            return new CheckRepair.Result(CheckRepair.Outcome.FAILED, e.toString());
+        }
+    }
+
+    /** Submits a write unless one for the same key is in progress. The next update sees its outcome. */
+    private void write(String key, Change change) {
+        if (writing.add(key)) {
+            Command command = change.events().isEmpty() && change.writes().size() == 1
+                    ? new Command.Write(change.writes().get(0))
+                    : change.firstTransaction();
+            context.store().submit(command, WRITE_TIMEOUT, outcome -> writing.remove(key));
+        }
+    }
+
+    private long now() {
+        return context.nanos().getAsLong();
+    }
+}

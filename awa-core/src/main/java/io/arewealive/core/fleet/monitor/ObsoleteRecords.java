@@ -1,0 +1,98 @@
+package io.arewealive.core.fleet.monitor;
+
+import io.arewealive.core.fleet.action.MasterRules;
+import io.arewealive.core.fleet.registry.RegistrySnapshot;
+import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.rules.FleetView;
+import io.arewealive.core.fleet.service.DesiredServiceState;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.ServiceEvents;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeStatus;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the records of nodes that are not in the node table, and of targets that no node knows. Has no side effects. */
+final class ObsoleteRecords {
+
+    private ObsoleteRecords() {}
+
+    /** Returns the deletions, by the key under which they are written. */
+    static Map<String, Change> of(FleetView view) {
+        RegistrySnapshot records = view.records();
+        Map<String, Change> deletions = new LinkedHashMap<>();
+        Set<NodeId> nodes = view.status().nodes().stream().map(NodeStatus::id).collect(Collectors.toSet());
+        Set<String> known = records.scheduledCheckKeys(view.status());
+        records.probers().forEach((id, stored) -> {
+            Optional<Prober> prober = stored.record().filter(each -> nodes.contains(each.node()));
+            if (prober.isPresent()) {
+                prober.get().services().stream()
+                        .filter(key -> Level.of(key) != Level.CHECKS)
+                        .forEach(known::add);
+            } else {
+                deletions.put(
+                        ServiceRecords.PROBERS.key(id),
+                        new Change(ServiceRecords.PROBERS.deleteAt(stored.revision(), id)));
+            }
+        });
+        records.states().forEach((key, stored) -> {
+            if (!known.contains(key) && !isNeededAsMaster(key, known, view)) {
+                deletions.put(
+                        key,
+                        new Change(
+                                List.of(ServiceRecords.STATES.deleteAt(stored.revision(), key)),
+                                stored.record().flatMap(record -> ServiceEvents.removed(key, record)).stream()
+                                        .toList()));
+            }
+        });
+        records.desiredStates().forEach((key, stored) -> {
+            if (!known.contains(key) && !outlastsNodes(key, view)) {
+                deletions.put(
+                        ServiceRecords.DESIRED_STATES.key(key),
+                        new Change(ServiceRecords.DESIRED_STATES.deleteAt(stored.revision(), key)));
+            }
+        });
+        records.restarts().forEach((key, stored) -> {
+            if (!known.contains(key)) {
+                deletions.put(
+                        ServiceRecords.RESTARTS.key(key),
+                        new Change(ServiceRecords.RESTARTS.deleteAt(stored.revision(), key)));
+            }
+        });
+        return deletions;
+    }
+
+    /** A service that returns with a new server would otherwise have the role in its settings again, or be restarted against a request. */
+    private static boolean outlastsNodes(String key, FleetView view) {
+        DesiredServiceState desired = view.records().desiredState(key);
+        return Level.of(key) == Level.SERVICES
+                && (desired.role().isPresent()
+                        || desired.stopped()
+                        || desired.maintenanceAt(view.now()).isPresent());
+    }
+
+    /**
+     * A master keeps running while its server is replaced, and must keep others from being promoted. One that has this role only from settings
+     * is forgotten if nothing could be promoted, or if the settings now name another master.
+     */
+    private static boolean isNeededAsMaster(String key, Set<String> known, FleetView view) {
+        RegistrySnapshot records = view.records();
+        MasterRules rules = view.actions().masterRules();
+        if (!rules.isMaster(key)) {
+            return false;
+        }
+        boolean isSwitchable = records.state(key)
+                        .filter(record -> record.ties().isSwitchable())
+                        .isPresent()
+                || view.canPromoteAnother(key);
+        boolean isSuperseded =
+                rules.group(key).stream().anyMatch(other -> known.contains(other) && rules.isMaster(other));
+        return records.desiredState(key).role().isPresent() || (isSwitchable && !isSuperseded);
+    }
+}

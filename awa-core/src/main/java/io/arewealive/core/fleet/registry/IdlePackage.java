@@ -1,0 +1,36 @@
+package io.arewealive.core.fleet.registry;
+
+import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.failover.PackageStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Why a package does not run, or need not run. That explains the failure of its services; if it is a problem, the package reports it.
+ *
+ * @param until when this ends by itself
+ */
+public record IdlePackage(String cause, Instant until) {
+
+    /** Returns the causes that apply to a package, the most telling one first. */
+    static List<IdlePackage> of(String name, RecordSnapshot records) {
+        if (records.find(PackageRecords.DEFINITIONS, name).isEmpty()) {
+            return List.of();
+        }
+        List<IdlePackage> causes = new ArrayList<>();
+        PackageRecords.desiredState(name, records)
+                .rest()
+                .ifPresent(window ->
+                        causes.add(new IdlePackage("its package " + name + " is in maintenance", window.until())));
+        long token = LeadershipController.tokenOf(PackageStatus.LEADERSHIP_PREFIX + name, records);
+        if (PackageRecords.report(name, records)
+                .filter(report -> report.token() == token && report.state().isRunning())
+                .isEmpty()) {
+            causes.add(new IdlePackage("its package " + name + " is not running", Instant.MAX));
+        }
+        return causes;
+    }
+}

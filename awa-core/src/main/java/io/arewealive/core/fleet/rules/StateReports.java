@@ -1,0 +1,176 @@
+package io.arewealive.core.fleet.rules;
+
+import io.arewealive.core.consensus.state.Flapping;
+import io.arewealive.core.fleet.action.ActionType;
+import io.arewealive.core.fleet.registry.AlertSuppression;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.ServiceDefinition;
+import io.arewealive.core.fleet.service.ServiceEvents;
+import io.arewealive.core.fleet.service.ServiceEvents.CurrentState;
+import io.arewealive.core.fleet.service.ServiceHosts;
+import io.arewealive.core.fleet.service.ServiceInfo;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.Ties;
+import io.arewealive.heartbeat.StateCode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Decides what the node that monitors a target stores about it, and which event it publishes. Not thread-safe. */
+final class StateReports {
+
+    private static final Duration SHORT_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration LONG_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration PROBE_MARGIN = Duration.ofSeconds(3);
+
+    /** Stands for a cause that has ended recently and still suppresses alerts for a moment. */
+    private static final Optional<String> RECENT_CAUSE = Optional.of("");
+
+    private final ServiceDefinition definition;
+    private final boolean mayStop;
+    private Flapping flapping = Flapping.NONE;
+    private Optional<StateCode> lastCode = Optional.empty();
+    private boolean isChangeExpected;
+    private OptionalLong unexplainedSinceNanos = OptionalLong.empty();
+    private OptionalLong lastRewriteNanos = OptionalLong.empty();
+
+    /** @param mayStop whether the target is a machine that may stop without a request */
+    StateReports(ServiceDefinition definition, boolean mayStop) {
+        this.definition = definition;
+        this.mayStop = mayStop;
+    }
+
+    /** The next change is not counted as flapping, because an action causes it. */
+    void expectChange() {
+        isChangeExpected = true;
+    }
+
+    /**
+     * Returns what to write for a confirmed state, if anything.
+     *
+     * @param failedDependency the cause that the check on which this one depends provides
+     */
+    Optional<ServiceEvents> next(Observation found, Optional<String> failedDependency, FleetView view, long nanos) {
+        String key = definition.key();
+        Optional<ServiceRecord> before = view.records().state(key);
+        boolean isSame = before.filter(known -> known.code() == found.code()).isPresent();
+        Optional<String> cause = found.isHealthy()
+                ? Optional.empty()
+                : failedDependency.or(() -> AlertSuppression.findCause(
+                        key, definition.info().host(), view.records(), view.status(), view.now()));
+        boolean isSettled = isCauseSettled(isSame ? cause : RECENT_CAUSE, nanos);
+        if (isSame && !isSettled && before.filter(ServiceRecord::suppressed).isPresent()) {
+            cause = RECENT_CAUSE; // the problem may be about to end
+        }
+        boolean isRestarted = view.records()
+                .restarts(key)
+                .filter(each -> each.series().lasts(view.now()))
+                .isPresent();
+        detectFlapping(found.code(), before, cause.isPresent() || isRestarted, view.now());
+        boolean isUnexpected = definition.level() == Level.INSTANCES
+                && !mayStop
+                && before.isPresent()
+                && before.get().stopsUnexpectedly(found.code(), cause);
+        var current = new CurrentState(
+                definition.level(),
+                definition.name(),
+                definition.info(),
+                found,
+                flapping,
+                view.now(),
+                isUnexpected,
+                new Ties(hasHadNode(before, view), isSwitchable(before, view)));
+        boolean isNew =
+                before.isEmpty() && (definition.level() == Level.CHECKS ? !found.isHealthy() : !view.isStartingUp());
+        return ServiceEvents.of(before, current, isNew, cause)
+                .filter(events -> before.isEmpty()
+                        || events.notice().isPresent()
+                        || mayRewrite(before.get(), events.record(), nanos));
+    }
+
+    private boolean isSwitchable(Optional<ServiceRecord> before, FleetView view) {
+        if (!definition.info().role().equals(ServiceInfo.MASTER)) {
+            return false;
+        }
+        return before.filter(known -> known.ties().isSwitchable()).isPresent()
+                || view.records().allProbers().stream().anyMatch(this::changesRoles)
+                || (before.isPresent() && view.canPromoteAnother(definition.key()));
+    }
+
+    private boolean changesRoles(Prober prober) {
+        return Stream.of(ActionType.PROMOTE, ActionType.DEMOTE)
+                .anyMatch(type -> prober.can(type.word(), definition.key()));
+    }
+
+    private boolean hasHadNode(Optional<ServiceRecord> before, FleetView view) {
+        String host = definition.info().host();
+        return definition.level() == Level.SERVICES
+                && !ServiceHosts.isLoopback(host)
+                && (before.filter(known -> known.ties().hasHadNode()
+                                        && known.info().host().equals(host))
+                                .isPresent()
+                        || !ServiceHosts.nodesOn(host, view.status().nodes()).isEmpty());
+    }
+
+    /**
+     * Returns false while a cause that suppressed the alert has only just ended: the service may be about to recover from an action or a
+     * maintenance. That takes one probe interval and 3 s, for checks at most 13 s in total.
+     */
+    private boolean isCauseSettled(Optional<String> cause, long nanos) {
+        if (cause.isPresent()) {
+            unexplainedSinceNanos = OptionalLong.empty();
+            return true;
+        }
+        if (unexplainedSinceNanos.isEmpty()) {
+            unexplainedSinceNanos = OptionalLong.of(nanos);
+        }
+        Duration interval = definition.service().interval();
+        boolean isShort = definition.level() != Level.CHECKS || interval.compareTo(SHORT_INTERVAL) < 0;
+        return nanos - unexplainedSinceNanos.getAsLong()
+                > (isShort ? interval : SHORT_INTERVAL).plus(PROBE_MARGIN).toNanos();
+    }
+
+    /**
+     * Returns whether a change of anything but the state may be written now, and if so, assumes that it is written. This is limited to once
+     * in 10 s, or once in 5 minutes if only numbers in the problem differ, because these may change with each probe.
+     */
+    private boolean mayRewrite(ServiceRecord kept, ServiceRecord now, long nanos) {
+        boolean isOther = !kept.hasSameFacts(now) || !withoutNumbers(kept).equals(withoutNumbers(now));
+        if (lastRewriteNanos.isPresent()
+                && nanos - lastRewriteNanos.getAsLong() < (isOther ? SHORT_INTERVAL : LONG_INTERVAL).toNanos()) {
+            return false;
+        }
+        lastRewriteNanos = OptionalLong.of(nanos);
+        return true;
+    }
+
+    private static String withoutNumbers(ServiceRecord record) {
+        return record.problem().orElse("").replaceAll("\\d+", "");
+    }
+
+    /**
+     * A change from the state that the previous node stored counts, too.
+     *
+     * @param isExplained whether the state has a known cause, or automatic restarts are reported already
+     */
+    private void detectFlapping(StateCode now, Optional<ServiceRecord> before, boolean isExplained, Instant at) {
+        if (lastCode.isEmpty() && before.filter(ServiceRecord::flapping).isPresent()) {
+            flapping = new Flapping(true, List.of(at.toEpochMilli(), at.toEpochMilli()));
+        }
+        Optional<StateCode> last = lastCode.or(() -> before.map(ServiceRecord::code));
+        if (last.filter(code -> code != now).isPresent()) {
+            if (!isExplained && !isChangeExpected) {
+                flapping = flapping.withChange(at.toEpochMilli());
+            }
+            isChangeExpected = false;
+        } else if (flapping.isSteady(at.toEpochMilli())) {
+            flapping = Flapping.NONE;
+        }
+        lastCode = Optional.of(now);
+    }
+}

@@ -1,0 +1,247 @@
+package io.arewealive.core.fleet.rules;
+
+import io.arewealive.core.fleet.registry.AlertSuppression;
+import io.arewealive.core.fleet.service.CheckRepair;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.RestartRecord;
+import io.arewealive.core.fleet.service.ServiceDefinition;
+import io.arewealive.core.fleet.service.ServiceHosts;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.problems.Repetitions;
+import io.arewealive.heartbeat.StateCode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Decides everything about one service, machine or scheduled check on one node: when a result is confirmed, what is stored, and whether the target is
+ * repaired. It has no thread, clock or I/O. Only {@link #definition} is thread-safe.
+ *
+ * <p>One node at a time <em>reports</em> a target. The node that restarts a service probes it as well, because a repair needs evidence from its host.
+ *
+ * <p>Example with two retries: three probes fail, one second apart. For a service, the failure is stored, and a restart follows. For a check, the
+ * action runs first, and the failure is stored only if three further probes fail.
+ */
+public final class TargetController {
+    private static final Duration CONFIRMATION_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration SETTLING_INTERVAL = Duration.ofMillis(300);
+
+    private final ServiceDefinition definition;
+    private final boolean mayStop;
+    private final FailureCrossCheck crossCheck;
+    private final Repairs repairs;
+    private ProbeResults results;
+    private StateReports reports;
+    private boolean isReporter;
+    private boolean isRestarter;
+    private boolean hasServed;
+    private OptionalLong desiredRevision = OptionalLong.empty();
+    private OptionalLong lastProbeNanos = OptionalLong.empty();
+    private OptionalLong failingSinceNanos = OptionalLong.empty();
+
+    /** @param mayStop whether the target is a machine that may stop without a request */
+    public TargetController(ServiceDefinition definition, boolean mayStop, FailureCrossCheck crossCheck) {
+        this.definition = definition;
+        this.mayStop = mayStop;
+        this.crossCheck = crossCheck;
+        this.repairs = new Repairs(definition);
+        this.results = new ProbeResults(definition.service().retries());
+        this.reports = new StateReports(definition, mayStop);
+    }
+
+    public ServiceDefinition definition() {
+        return definition;
+    }
+
+    /** Determines the role of this node, and returns whether it probes the target. Call this only with a quorum. */
+    public boolean assign(FleetView view) {
+        boolean wasReporter = isReporter;
+        isReporter = view.isAssignedHere(definition.key());
+        isRestarter = definition.handling().restarts() && new RepairRules(view).isAtHome(definition);
+        if (wasReporter && !isReporter) {
+            reports = new StateReports(definition, mayStop);
+        }
+        if (!isReporter && !isRestarter && lastProbeNanos.isPresent()) {
+            results = new ProbeResults(definition.service().retries());
+            repairs.startOver();
+            desiredRevision = OptionalLong.empty();
+            lastProbeNanos = OptionalLong.empty();
+            failingSinceNanos = OptionalLong.empty();
+        }
+        return isReporter || isRestarter;
+    }
+
+    /** Adds the result of a probe. Returns whether {@link #decide} should be called at once. */
+    public boolean observed(Observation found, long nanos, Instant now) {
+        if (!repairs.observed(found, nanos, now)) {
+            return false;
+        }
+        Optional<StateCode> before = confirmedCode();
+        results.add(found);
+        hasServed |= found.serves();
+        lastProbeNanos = OptionalLong.of(nanos);
+        if (found.isHealthy()) {
+            failingSinceNanos = OptionalLong.empty();
+        } else if (failingSinceNanos.isEmpty()) {
+            failingSinceNanos = lastProbeNanos;
+        }
+        return !confirmedCode().equals(before) || repairs.confirmedFailure().isPresent();
+    }
+
+    public Optional<StateCode> confirmedCode() {
+        return results.confirmed().map(Observation::code);
+    }
+
+    /** Returns the time until the next probe. */
+    public Duration interval() {
+        if (repairs.isSettling()) {
+            return SETTLING_INTERVAL;
+        }
+        return results.isInDoubt() || repairs.isConfirming()
+                ? CONFIRMATION_INTERVAL
+                : definition.service().interval();
+    }
+
+    /** Reports the end of {@link Decision.RunAction}. Returns whether to probe the target now. */
+    public boolean actionEnded(Observation cause, CheckRepair.Result result, long nanos) {
+        boolean wasForestalling = repairs.mayForestallAlarm();
+        repairs.actionEnded(cause, result, nanos);
+        if (result.outcome() == CheckRepair.Outcome.NOT_RUN) {
+            return false;
+        }
+        if (wasForestalling) {
+            results = new ProbeResults(definition.service().retries());
+        }
+        return true;
+    }
+
+    /**
+     * Returns what to do now.
+     *
+     * @param dependency the check on this node on which this one depends
+     * @param canWrite whether there is a quorum, and the cluster knows what this node monitors
+     */
+    public List<Decision> decide(FleetView view, Optional<TargetController> dependency, boolean canWrite, long nanos) {
+        List<Decision> decisions = new ArrayList<>();
+        if (canWrite) {
+            followCluster(view, decisions);
+        }
+        Optional<Observation> confirmed = results.confirmed();
+        boolean isFailing = failingSinceNanos.isPresent();
+        if (isFailing && dependency.filter(other -> !other.isKnownSince(this)).isPresent()) {
+            if (confirmed.filter(found -> !found.isHealthy()).isPresent()) {
+                decisions.add(new Decision.ProbeSoon(dependency.get())); // it may be the reason
+            }
+            return decisions;
+        }
+        Optional<String> failedDependency = dependency
+                .filter(TargetController::hasFailed)
+                .map(any -> AlertSuppression.failedDependency(definition.info().cluster()));
+        if (repairs.hasEvidence()) {
+            decideRepair(view, failedDependency, canWrite, nanos).ifPresent(decisions::add);
+        }
+        if (canWrite && isReporter && !repairs.mayForestallAlarm()) {
+            confirmed
+                    .filter(found -> !crossCheck.isHandedOver(definition, found, view, nanos))
+                    .flatMap(found -> reports.next(repairs.describe(found, view.now()), failedDependency, view, nanos))
+                    .ifPresent(change -> decisions.add(new Decision.Store(change)));
+        }
+        return decisions;
+    }
+
+    /** Reacts to what operators and other nodes have done. */
+    private void followCluster(FleetView view, List<Decision> decisions) {
+        String key = definition.key();
+        long revision = view.records().desiredRevision(key);
+        boolean hasChanged = desiredRevision.isPresent() && desiredRevision.getAsLong() != revision;
+        desiredRevision = OptionalLong.of(revision);
+        if (hasChanged && definition.level() != Level.CHECKS && (isReporter || isRestarter)) {
+            results.expectChange();
+            reports.expectChange();
+            repairs.startOver();
+            decisions.add(new Decision.ProbeAgain());
+        } else if (isReporter
+                && results.confirmed().isEmpty()
+                && view.available().stream().anyMatch(other -> other.cannotReach(key))) {
+            results.expectChange(); // the retries were made by another node
+            decisions.add(new Decision.ProbeSoon(this));
+        }
+        // A requested stop must not excuse the crash of a service that was then started by hand, or by a reboot.
+        if (isReporter && view.records().hasRespondedSinceStop(key)) {
+            decisions.add(new Decision.EndStop());
+        }
+    }
+
+    private Optional<Decision> decideRepair(
+            FleetView view, Optional<String> failedDependency, boolean canWrite, long nanos) {
+        var rules = new RepairRules(view);
+        if (definition.handling().restarts()) {
+            return decideRestart(rules, canWrite, nanos);
+        }
+        Optional<String> obstacle = failedDependency.or(
+                () -> rules.forbidAction(definition.handling().repairedService()));
+        repairs.setForbidden(obstacle.isPresent(), obstacle.map(why -> "its action: not run: " + why));
+        Optional<Observation> cause = repairs.confirmedFailure();
+        if (cause.isPresent() && repairs.hasJustTried(nanos)) {
+            repairs.postpone();
+            return Optional.empty();
+        }
+        cause.ifPresent(any -> repairs.actionBegins());
+        return cause.map(Decision.RunAction::new);
+    }
+
+    private Optional<Decision> decideRestart(RepairRules rules, boolean canWrite, long nanos) {
+        FleetView view = rules.view();
+        Optional<String> ofService = rules.ofService(definition.key());
+        Optional<String> ofNode = rules.ofThisNode(definition)
+                .or(() -> Optional.of("it may still be starting").filter(any -> mayBeStarting(nanos)));
+        // An action is shown anyway, and a node on the host of the service may well restart it.
+        boolean isOnlyNode = isRestarter
+                || ServiceHosts.nodesOn(definition.info().host(), view.status().nodes())
+                        .isEmpty();
+        Optional<String> note = ofService
+                .or(() -> ofNode.filter(any -> isOnlyNode))
+                .filter(any -> view.actions().runningOn(definition.key()).isEmpty());
+        repairs.setForbidden(ofService.isPresent() || ofNode.isPresent(), note.map(why -> "not restarted: " + why));
+        return repairs.confirmedFailure()
+                .filter(any -> canWrite && rules.isAgreed(definition, isReporter))
+                .flatMap(cause -> restart(cause, view));
+    }
+
+    /** After a reboot, this node and the service start together. The service gets as long as after a start command. */
+    private boolean mayBeStarting(long nanos) {
+        return !hasServed
+                && nanos - failingSinceNanos.orElse(nanos)
+                        < definition.actionTimeout().toNanos();
+    }
+
+    private Optional<Decision> restart(Observation cause, FleetView view) {
+        Optional<RestartRecord> former = view.records().restarts(definition.key());
+        if (former.filter(each -> each.isPausing(view.now())).isPresent()) {
+            repairs.postpone();
+            return Optional.empty();
+        }
+        Repetitions series =
+                former.map(RestartRecord::series).orElse(Repetitions.NONE).with(view.now());
+        return Optional.of(
+                new Decision.Restart(new RestartRecord(series, view.status().viewer(), cause.text())));
+    }
+
+    /** Returns whether the confirmed state is that of a failed check. */
+    private boolean hasFailed() {
+        return confirmedCode().filter(ServiceRecord::isFailedCheck).isPresent();
+    }
+
+    /** Returns whether the state of this target is confirmed by a probe that ran after the other one began to fail. */
+    private boolean isKnownSince(TargetController other) {
+        return !results.isInDoubt()
+                && !repairs.mayForestallAlarm()
+                && results.confirmed().isPresent()
+                && lastProbeNanos.isPresent()
+                && lastProbeNanos.getAsLong() - other.failingSinceNanos.orElse(lastProbeNanos.getAsLong()) >= 0;
+    }
+}

@@ -1,0 +1,38 @@
+package io.arewealive.core.fleet.service;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Where a node may act on a target, and how it repairs it.
+ *
+ * @param local the names of the actions that act on the host of the node, and {@link #PROBE} if the probe examines that host
+ * @param restarts whether the node restarts the service after a failure
+ * @param packageName the package that runs the service
+ * @param action the action of a check
+ * @param repairedService the name of the service that a check repairs
+ */
+public record Handling(
+        Set<String> local,
+        boolean restarts,
+        Optional<String> packageName,
+        Optional<CheckRepair> action,
+        Optional<String> repairedService) {
+
+    public static final String PROBE = "probe";
+    public static final Handling NONE = ofService(Set.of(), false, Optional.empty());
+
+    public Handling {
+        local = Collections.unmodifiableSortedSet(new TreeSet<>(local));
+    }
+
+    public static Handling ofService(Set<String> local, boolean restarts, Optional<String> packageName) {
+        return new Handling(local, restarts, packageName, Optional.empty(), Optional.empty());
+    }
+
+    public static Handling ofCheck(Optional<CheckRepair> action, Optional<String> repairedService) {
+        return new Handling(Set.of(), false, Optional.empty(), action, repairedService);
+    }
+}

@@ -1,0 +1,34 @@
+package io.arewealive.core.fleet.service;
+
+import java.util.List;
+
+/**
+ * Selects nodes by their names.
+ *
+ * @param patterns names, each of which may end with {@code *}; empty for all nodes
+ */
+public record NodeNames(List<String> patterns) {
+    public static final NodeNames ALL = new NodeNames(List.of());
+
+    public NodeNames {
+        patterns = List.copyOf(patterns);
+    }
+
+    /** Reads patterns with commas between them. Throws an {@link IllegalArgumentException} for other text. */
+    public static NodeNames parse(String text) {
+        List<String> patterns = List.of(text.strip().split("\\s*,\\s*", -1));
+        if (!patterns.stream().allMatch(each -> each.matches("[^\\s*]+\\*?"))) {
+            throw new IllegalArgumentException(
+                    "\"" + text + "\" must be names of nodes with commas between them, such as web-1,db-*");
+        }
+        return new NodeNames(patterns);
+    }
+
+    public boolean contains(String node) {
+        return patterns.isEmpty()
+                || patterns.stream()
+                        .anyMatch(each -> each.endsWith("*")
+                                ? node.startsWith(each.substring(0, each.length() - 1))
+                                : node.equals(each));
+    }
+}

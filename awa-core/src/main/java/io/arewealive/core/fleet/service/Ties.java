@@ -1,0 +1,11 @@
+package io.arewealive.core.fleet.service;
+
+/**
+ * What the cluster remembers of a service beyond the life of the nodes that have shown it.
+ *
+ * @param hasHadNode whether a node has been on its host, so that no other one may run its local commands
+ * @param isSwitchable whether it is a master in a group whose roles a node could change
+ */
+public record Ties(boolean hasHadNode, boolean isSwitchable) {
+    public static final Ties NONE = new Ties(false, false);
+}

@@ -1,0 +1,39 @@
+package io.arewealive.core.settings;
+
+import io.arewealive.core.settings.keys.FormerNames;
+import io.arewealive.part.PartSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Finds settings of a probe that are valid, but hardly what was meant. They apply to services and checks. */
+public final class ProbeAdvice {
+    private static final Set<String> OF_BYTES = Set.of("disk", "memory");
+
+    private ProbeAdvice() {}
+
+    /** Returns the warnings for a probe of this type, by the name of the setting. */
+    public static Map<String, String> of(String type, PartSettings settings) {
+        Map<String, String> warnings = new TreeMap<>();
+        for (String part : List.of("min", FormerNames.formerPart("min"))) {
+            settings.find(part)
+                    .filter(text -> OF_BYTES.contains(type) && text.matches("0*([1-9]\\d?|100)"))
+                    .ifPresent(text ->
+                            warnings.put(part, text + " means " + text + " bytes; for a share, write " + text + "%"));
+        }
+        return warnings;
+    }
+
+    /** The same for a properties file, in which quotes are part of a value. */
+    static Map<String, String> ofProperties(String type, PartSettings settings) {
+        Map<String, String> warnings = of(type, settings);
+        for (String part : List.of("expect", "send", "check")) {
+            settings.find(part)
+                    .filter(text -> text.matches("\"[^\"]*\"|'[^']*'"))
+                    .ifPresent(text ->
+                            warnings.put(part, "its quotes are part of the text; remove them unless that is meant"));
+        }
+        return warnings;
+    }
+}
