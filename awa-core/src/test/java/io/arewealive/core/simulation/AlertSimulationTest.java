@@ -1,15 +1,11 @@
 package io.arewealive.core.simulation;
 
-import static io.arewealive.core.simulation.Simulation.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.testkit.Effort;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -62,22 +58,7 @@ class AlertSimulationTest {
 
     @Test
     void restartsAndScalingRaiseNothing() {
-        seeds(Effort.of(4, 40), plan -> plan.size() >= 3 && plan.protocol() == Protocol.VERSION)
-                .forEach(seed -> {
-                    var world = new AlertWorld(seed, detail);
-                    Simulation simulation = world.simulation;
-                    simulation.run(() -> restartEachAndGrow(simulation), () -> {});
-                    assertEquals(List.of(), world.inbox.notices, "seed " + seed);
-                });
-    }
-
-    private static void restartEachAndGrow(Simulation simulation) {
-        simulation.cluster.run(Duration.ofSeconds(15));
-        for (SimHost host : simulation.running()) {
-            simulation.faults.stop(host, 12 * SECOND);
-            simulation.cluster.run(Duration.ofSeconds(25));
-        }
-        simulation.add(Optional.empty());
-        simulation.cluster.run(Duration.ofSeconds(20));
+        seeds(Effort.of(4, 40), AlertWorld::suitsPlannedOperations)
+                .forEach(seed -> new AlertWorld(seed, detail).runPlannedOperations());
     }
 }

@@ -90,6 +90,25 @@ final class AlertWorld {
                 });
     }
 
+    static boolean suitsPlannedOperations(Plan plan) {
+        return plan.size() >= 3 && plan.size() <= 5 && plan.protocol() == Protocol.VERSION;
+    }
+
+    /** Restarts each node and adds one, without a fault. */
+    void runPlannedOperations() {
+        simulation.run(this::restartEachAndGrow, () -> assertEquals(List.of(), inbox.notices, "alert without a fault"));
+    }
+
+    private void restartEachAndGrow() {
+        simulation.cluster.run(Duration.ofSeconds(15));
+        for (SimHost host : simulation.running()) {
+            simulation.faults.stop(host, 12 * SECOND);
+            simulation.cluster.run(Duration.ofSeconds(25));
+        }
+        simulation.add(Optional.empty());
+        simulation.cluster.run(Duration.ofSeconds(20));
+    }
+
     /** Most of the problems of nodes have ended with their processes by now. */
     private void injectLastingProblems() {
         ofCluster.add(new Problem(ProblemCode.SEVERAL_MASTERS, Severity.CRITICAL, "last", "it is broken", "mend it"));

@@ -84,6 +84,23 @@ record Plan(
                 quorum);
     }
 
+    /** Returns the same cluster and faults without work, which takes most of the time of a run. */
+    Plan withoutWork() {
+        return new Plan(
+                size,
+                maxVoters,
+                sizes,
+                discovery,
+                hasTieBreaker,
+                lifetime,
+                protocol,
+                List.of(),
+                faults,
+                faultMillis,
+                zones,
+                quorum);
+    }
+
     /** Returns whether the cluster is small, and depends on a database or a tie-breaker. These protocols are AWA's own. */
     boolean hasOwnQuorum() {
         return reliesOnDatabase() ? size <= 3 : size == 2 && hasTieBreaker;

@@ -37,9 +37,13 @@ final class Simulation extends World {
     private final Map<SimHost, NodeProcess> processes = new HashMap<>();
 
     Simulation(long seed, Trace.Detail detail) {
+        this(seed, detail, Plan.of(seed));
+    }
+
+    Simulation(long seed, Trace.Detail detail, Plan plan) {
         super(seed, detail);
         this.seed = seed;
-        plan = Plan.of(seed);
+        this.plan = plan;
 
         packages = new SimPackages(seed);
 
