@@ -3,52 +3,31 @@ package io.arewealive.core.failover.packages;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.failover.agents.FenceFile;
 import io.arewealive.core.failover.packages.host.ControlFile;
-import io.arewealive.core.failover.packages.host.ControlScript;
 import io.arewealive.core.failover.packages.host.PackageControl;
 import io.arewealive.core.failover.packages.host.PackageToken;
 import io.arewealive.core.failover.packages.rules.CallResult;
 import io.arewealive.core.failover.packages.rules.PackageDecision;
+import io.arewealive.core.failover.packages.rules.StatusPhase;
 import io.arewealive.exec.Execution;
-import io.arewealive.exec.Execution.ExecutionOutcome;
-import java.util.Optional;
-import java.util.Set;
 
 /** The calls of a control that belong to no run of this node. */
 record ControlCalls(PackageControl control, PackageContext context) {
     private static final AsyncLogger LOG = AsyncLogger.of(ControlCalls.class);
 
-    /** The exit codes of a shell for a program that is not executable, or not installed. */
-    private static final Set<Long> NO_PROGRAM = Set.of(126L, 127L);
-
     CallResult probe(PackageDecision.Probe probe) throws InterruptedException {
-        Execution status = control.call(context.exec(), "status", PackageToken.NONE, probe.timeout(), false);
-        long code = status.exitCode().orElse(-1);
-        if (code == ControlScript.STOPPED) {
-            Optional<String> refusal =
-                    probe.needsWatchdog() ? context.watchdog().refusal() : Optional.empty();
-            return refusal.map(why -> new CallResult(CallResult.Kind.UNFIT, why))
-                    .orElse(CallResult.OK);
+        CallResult result =
+                StatusPhase.PROBE.resultOf(control.status(context.exec(), PackageToken.NONE, probe.timeout()));
+        if (!result.equals(CallResult.OK) || !probe.needsWatchdog()) {
+            return result;
         }
-        String message =
-                "its status command " + (status.isDone() ? "reports that it runs" : control.describe("status", status));
-        if (status.outcome() == ExecutionOutcome.NOT_BEGUN || NO_PROGRAM.contains(code)) {
-            return CallResult.impaired(message);
-        }
-        boolean isInconclusive = status.outcome() == ExecutionOutcome.FAILED && code != ControlScript.DEGRADED;
-        return isInconclusive ? new CallResult(CallResult.Kind.INCONCLUSIVE, message) : CallResult.failed(message);
+        return context.watchdog()
+                .refusal()
+                .map(why -> new CallResult(CallResult.Kind.UNFIT, why))
+                .orElse(result);
     }
 
-    /** Of a script, only success counts, because a syntax error has the exit code of a package that runs partly. */
     CallResult findStray(PackageDecision.FindStray search) throws InterruptedException {
-        Execution status = control.call(context.exec(), "status", PackageToken.NONE, search.timeout(), false);
-        boolean runsResource =
-                !control.resources().isEmpty() && status.exitCode().orElse(-1) == ControlScript.DEGRADED;
-        if (status.isDone() || runsResource) {
-            return CallResult.impaired("it runs");
-        }
-        return status.exitCode().orElse(-1) == ControlScript.STOPPED
-                ? CallResult.OK
-                : CallResult.failed("its state is unknown");
+        return StatusPhase.SEARCH.resultOf(control.status(context.exec(), PackageToken.NONE, search.timeout()));
     }
 
     CallResult stop(PackageDecision.StopStray stop) throws InterruptedException {

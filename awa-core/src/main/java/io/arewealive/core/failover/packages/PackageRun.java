@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.packages;
 
-import io.arewealive.core.failover.packages.host.ControlScript;
 import io.arewealive.core.failover.packages.host.HeldAddresses;
 import io.arewealive.core.failover.packages.host.KeptRun;
 import io.arewealive.core.failover.packages.host.PackageControl;
@@ -9,8 +8,8 @@ import io.arewealive.core.failover.packages.host.StopSupervisor;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.rules.CallResult;
 import io.arewealive.core.failover.packages.rules.PackageDecision;
+import io.arewealive.core.failover.packages.rules.StatusPhase;
 import io.arewealive.exec.Execution;
-import io.arewealive.exec.Execution.ExecutionOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -100,8 +99,12 @@ final class PackageRun {
             context.watchdog().arm(token.number(), this::untilOthers);
         }
         addresses = Optional.of(prepared);
-        if (start.adopts() && isStopped()) {
-            return new CallResult(CallResult.Kind.SUPERSEDED, "it has not kept running");
+        if (start.adopts()) { // it asks as a probe does, because one stopped resource is enough for a check
+            CallResult found = StatusPhase.ADOPTION.resultOf(
+                    control.status(context.exec(), PackageToken.NONE, definition.status()));
+            if (!found.equals(CallResult.OK)) {
+                return found;
+            }
         }
         Optional<String> refusal = prepared.assign(start.isFormerSilent());
         if (refusal.isPresent()) {
@@ -120,12 +123,6 @@ final class PackageRun {
         }
         registry = Optional.of(supervisor);
         registerWith(supervisor);
-    }
-
-    /** Asks as a probe does, because the check of a run reports stopped resources as failed. */
-    private boolean isStopped() throws InterruptedException {
-        Execution status = control.call(context.exec(), "status", PackageToken.NONE, definition.status(), false);
-        return status.exitCode().orElse(-1) == ControlScript.STOPPED;
     }
 
     /** Ends this run without a stop. */
@@ -148,26 +145,16 @@ final class PackageRun {
     }
 
     CallResult check() throws InterruptedException {
-        boolean wasAbsent = control.isAbsent();
-        Execution status = control.call(context.exec(), "status", token, definition.status(), false);
+        CallResult result = StatusPhase.CHECK.resultOf(control.status(context.exec(), token, definition.status()));
         Optional<String> problem = addresses.flatMap(HeldAddresses::problem);
-        if (problem.isPresent()) {
-            return failed(problem.get());
+        if (problem.isPresent() || result.kind() == CallResult.Kind.FAILED) {
+            return failed(problem.orElse(result.message()));
         }
-        if (status.isDone()) {
-            return addresses
-                    .flatMap(HeldAddresses::conflict)
-                    .map(CallResult::impaired)
-                    .orElse(CallResult.OK);
-        }
-        if (status.outcome() == ExecutionOutcome.NOT_BEGUN || wasAbsent || control.isAbsent()) {
-            return CallResult.impaired(
-                    "its state is unknown, and it was not stopped: the status command cannot be started: "
-                            + status.err());
-        }
-        return status.exitCode().orElse(-1) == ControlScript.DEGRADED
-                ? CallResult.impaired(control.describeDegraded(status))
-                : failed("its status command " + control.describe("status", status));
+        return addresses
+                .flatMap(HeldAddresses::conflict)
+                .filter(any -> result.equals(CallResult.OK))
+                .map(CallResult::impaired)
+                .orElse(result);
     }
 
     private CallResult failed(String message) {

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages.host;
 
+import io.arewealive.core.failover.packages.rules.ResourceState;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.exec.Execution;
 import io.arewealive.exec.Execution.ExecutionOutcome;
@@ -13,6 +14,11 @@ record AddressOnlyControl(String name) implements PackageControl {
     @Override
     public Execution call(NodeExec exec, String word, PackageToken run, Duration timeout, boolean stays) {
         return new Execution(0, word, Instant.EPOCH, Duration.ZERO, ExecutionOutcome.DONE, OptionalLong.of(0), "", "");
+    }
+
+    @Override
+    public ResourceState status(NodeExec exec, PackageToken run, Duration timeout) {
+        return new ResourceState.Running("it has only addresses");
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.arewealive.core.process.ShellText.quoted;
 
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.packages.rules.ResourceState;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.core.settings.FileOwnerCheck;
@@ -30,10 +31,10 @@ public record ControlScript(String name, Path file, String node, Optional<Contro
         implements PackageControl {
 
     /** The exit code of {@code status} for a stopped package. */
-    public static final int STOPPED = 1;
+    static final int STOPPED = 1;
 
     /** The exit code of {@code status} if only a part of the package runs. */
-    public static final int DEGRADED = 2;
+    static final int DEGRADED = 2;
 
     /**
      * Returns the control script of a package, if this node has one.
@@ -65,7 +66,23 @@ public record ControlScript(String name, Path file, String node, Optional<Contro
     }
 
     @Override
-    public boolean isAbsent() {
+    public ResourceState status(NodeExec exec, PackageToken run, Duration timeout) throws InterruptedException {
+        boolean wasAbsent = isAbsent();
+        Execution status = call(exec, "status", run, timeout, false);
+        ResourceState state = StatusAnswers.ofScript(
+                status,
+                "its status command " + (status.isDone() ? "reports that it runs" : describe("status", status)));
+        if (run.equals(PackageToken.NONE) || state instanceof ResourceState.Running) {
+            return state;
+        }
+        if (state instanceof ResourceState.Unknown || wasAbsent || isAbsent()) {
+            return StatusAnswers.uncheckable(status.err());
+        }
+        return state instanceof ResourceState.Degraded ? new ResourceState.Degraded("only a part of it runs") : state;
+    }
+
+    /** Returns whether the script cannot be called at this moment, as while a deployment replaces it. */
+    private boolean isAbsent() {
         return lines.isEmpty() && !Files.isExecutable(file);
     }
 

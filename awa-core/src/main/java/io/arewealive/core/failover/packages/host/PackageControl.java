@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.packages.host;
 
 import io.arewealive.core.failover.agents.Resource;
+import io.arewealive.core.failover.packages.rules.ResourceState;
 import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.exec.Execution;
@@ -16,15 +17,17 @@ public interface PackageControl {
     /** Returns whether there is a command {@code fence}. Every script counts as having one. */
     boolean hasFence();
 
-    /** Returns whether the script cannot be called at this moment, as while a deployment replaces it. */
-    default boolean isAbsent() {
-        return false;
-    }
+    /**
+     * Asks for the state of the package, and waits for the answer.
+     *
+     * @param run the run to check; {@link PackageToken#NONE} to look for any part of the package
+     */
+    ResourceState status(NodeExec exec, PackageToken run, Duration timeout) throws InterruptedException;
 
     /**
      * Runs a command and waits until it ends.
      *
-     * @param word the command: {@code start}, {@code stop}, {@code status} or {@code fence}
+     * @param word the command: {@code start}, {@code stop} or {@code fence}
      * @param run the run of the package
      * @param stays whether processes that the command starts may continue after it has ended
      */
@@ -50,11 +53,6 @@ public interface PackageControl {
     /** Returns why the command {@code fence} is expected to fail, with the remedy. It may read a file, but runs nothing. */
     default Optional<String> fenceWarning() {
         return Optional.empty();
-    }
-
-    /** Says what is wrong with a package that runs only in part. */
-    default String describeDegraded(Execution status) {
-        return "only a part of it runs";
     }
 
     /** Returns what to add to the message about a failed {@link #stopLine} with this output. */

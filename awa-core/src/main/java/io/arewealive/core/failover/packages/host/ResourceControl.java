@@ -5,6 +5,7 @@ import io.arewealive.core.failover.agents.OcfCodes;
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.ResourceAction;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.rules.ResourceState;
 import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Controls the resources of a package file, and translates their exit codes into those of a {@link ControlScript}.
+ * Controls the resources of a package file.
  *
  * @param script the file, which may also have a fence command
  * @param advised the time limits that the agents advise. The probe that precedes each start fills it; thread-safe
@@ -32,7 +33,6 @@ record ResourceControl(
         implements PackageControl {
     private static final AsyncLogger LOG = AsyncLogger.of(ResourceControl.class);
     private static final long FAILED = 4;
-    private static final long NO_PROGRAM = 127;
     private static final int MAX_LOG_LINES = 200;
 
     private static final Duration STOP_RESERVE = Duration.ofSeconds(5);
@@ -68,7 +68,6 @@ record ResourceControl(
         return switch (word) {
             case "start" -> calls.start();
             case "stop" -> calls.stop();
-            case "status" -> run.equals(PackageToken.NONE) ? calls.probe() : calls.monitor();
             default -> script.call(exec, word, run, timeout, stays);
         };
     }
@@ -79,8 +78,9 @@ record ResourceControl(
     }
 
     @Override
-    public String describeDegraded(Execution status) {
-        return status.err();
+    public ResourceState status(NodeExec exec, PackageToken run, Duration timeout) throws InterruptedException {
+        var calls = new Calls(exec, run, timeout);
+        return run.equals(PackageToken.NONE) ? calls.probe() : calls.monitor();
     }
 
     @Override
@@ -198,7 +198,7 @@ record ResourceControl(
                 if (!started.isDone()) {
                     markUnstarted(resources().indexOf(resource)
                             + (OcfCodes.isUnusable(started.exitCode().orElse(0)) ? 0 : 1));
-                    return failure(resource, started, FAILED);
+                    return failure(resource, started);
                 }
             }
             return result(0, "");
@@ -209,10 +209,7 @@ record ResourceControl(
          * starts before it. Returns the failure.
          */
         private Optional<Execution> stopIfRunning(Resource resource) throws InterruptedException {
-            long code = call(resource, ResourceAction.MONITOR, Duration.ZERO)
-                    .exitCode()
-                    .orElse(-1);
-            if (code != OcfCodes.SUCCESS && code != OcfCodes.DEGRADED) {
+            if (!runs(stateOf(resource, call(resource, ResourceAction.MONITOR, Duration.ZERO)))) {
                 return Optional.empty();
             }
             LOG.warn(
@@ -221,7 +218,7 @@ record ResourceControl(
                     name(),
                     resource.label());
             Execution stopped = call(resource, ResourceAction.STOP, Duration.ZERO);
-            return stopped.isDone() ? Optional.empty() : Optional.of(failure(resource, stopped, FAILED));
+            return stopped.isDone() ? Optional.empty() : Optional.of(failure(resource, stopped));
         }
 
         private void markUnstarted(int first) {
@@ -240,43 +237,44 @@ record ResourceControl(
             return stopped.isDone() ? stopped : result(FAILED, "failed" + describeStop(stopped.out()));
         }
 
-        Execution monitor() throws InterruptedException {
-            Execution worst = result(0, "");
+        ResourceState monitor() throws InterruptedException {
+            ResourceState worst = new ResourceState.Running("all its resources run");
             for (Resource resource : resources()) {
                 boolean wasAbsent = resource.isAbsent();
                 Execution status = call(
                         resource,
                         ResourceAction.MONITOR,
                         Collections.max(List.of(definition.pace(), Duration.ofSeconds(1))));
-                if (status.exitCode().orElse(-1) == OcfCodes.DEGRADED) {
-                    worst = result(
-                            ControlScript.DEGRADED, resource.label() + " is degraded" + reason(resource, status));
-                } else if (!status.isDone() && (wasAbsent || resource.isAbsent())) { // its stop would fail, too
-                    worst = result(ControlScript.DEGRADED, resource.label() + " is unknown: its agent is missing");
-                } else if (!status.isDone()) {
-                    return failure(resource, status, FAILED);
+                ResourceState state = stateOf(resource, status);
+                if (state instanceof ResourceState.Degraded) {
+                    worst = new ResourceState.Degraded(resource.label() + " is degraded" + reason(resource, status));
+                } else if (!runs(state) && (wasAbsent || resource.isAbsent())) { // its stop would fail, too
+                    worst = new ResourceState.Degraded(resource.label() + " is unknown: its agent is missing");
+                } else if (state instanceof ResourceState.Unknown) {
+                    return StatusAnswers.uncheckable(describeFailure(resource, status));
+                } else if (!runs(state)) {
+                    return state;
                 }
             }
             return worst;
         }
 
         /** An agent that cannot work here must not hide another resource that runs. */
-        Execution probe() throws InterruptedException {
-            Optional<Execution> unusable = Optional.empty();
-            Optional<Execution> unknown = Optional.empty();
+        ResourceState probe() throws InterruptedException {
+            Optional<ResourceState> unusable = Optional.empty();
+            Optional<ResourceState> unclear = Optional.empty();
             for (Resource resource : resources()) {
                 learnLimits(resource);
-                Execution status = call(resource, ResourceAction.MONITOR, Duration.ZERO);
-                long code = status.exitCode().orElse(-1);
-                if (code == OcfCodes.SUCCESS || code == OcfCodes.DEGRADED) {
-                    return result(ControlScript.DEGRADED, "reports that " + resource.label() + " runs");
-                } else if (OcfCodes.isUnusable(code)) {
-                    unusable = unusable.or(() -> Optional.of(failure(resource, status, NO_PROGRAM)));
-                } else if (code != OcfCodes.NOT_RUNNING) {
-                    unknown = unknown.or(() -> Optional.of(failure(resource, status, FAILED)));
+                ResourceState state = stateOf(resource, call(resource, ResourceAction.MONITOR, Duration.ZERO));
+                if (runs(state)) {
+                    return new ResourceState.Running("its status command reports that " + resource.label() + " runs");
+                } else if (state instanceof ResourceState.NotInstalled) {
+                    unusable = unusable.or(() -> Optional.of(state));
+                } else if (!(state instanceof ResourceState.Stopped)) {
+                    unclear = unclear.or(() -> Optional.of(state));
                 }
             }
-            return unknown.orElse(unusable.orElse(result(ControlScript.STOPPED, "")));
+            return unclear.orElse(unusable.orElse(new ResourceState.Stopped("all its resources are stopped")));
         }
 
         private void learnLimits(Resource resource) throws InterruptedException {
@@ -323,13 +321,27 @@ record ResourceControl(
         }
     }
 
-    private static Execution failure(Resource resource, Execution call, long code) {
-        boolean hasCode = call.outcome() == ExecutionOutcome.FAILED;
-        String how = hasCode
+    private static ResourceState stateOf(Resource resource, Execution monitor) {
+        return StatusAnswers.ofAgent(
+                monitor, monitor.isDone() ? "" : "its status command " + describeFailure(resource, monitor));
+    }
+
+    private static boolean runs(ResourceState state) {
+        return state instanceof ResourceState.Running || state instanceof ResourceState.Degraded;
+    }
+
+    private static Execution failure(Resource resource, Execution call) {
+        String text = describeFailure(resource, call);
+        return call.outcome() == ExecutionOutcome.FAILED
+                ? result(FAILED, text)
+                : result(call.outcome(), OptionalLong.empty(), text);
+    }
+
+    private static String describeFailure(Resource resource, Execution call) {
+        String how = call.outcome() == ExecutionOutcome.FAILED
                 ? "returned " + OcfCodes.describe(call.exitCode().orElseThrow())
                 : ExitDescriptions.outcome(call);
-        String text = "failed at " + resource.label() + ", which " + how + reason(resource, call);
-        return hasCode ? result(code, text) : result(call.outcome(), OptionalLong.empty(), text);
+        return "failed at " + resource.label() + ", which " + how + reason(resource, call);
     }
 
     private static String reason(Resource resource, Execution call) {

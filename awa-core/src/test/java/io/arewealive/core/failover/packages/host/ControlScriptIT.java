@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.process.ToolPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -69,5 +72,21 @@ class ControlScriptIT {
         status.environment().put("STATE", state);
 
         assertEquals(expected, status.start().waitFor());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, Running", "1, Stopped", "2, Degraded", "3, Failed", "126, NotInstalled", "127, NotInstalled"})
+    void decodes_the_exit_code_of_status(int code, String state, @TempDir Path home) throws Exception {
+        Path file = Files.writeString(home.resolve("db"), "#!/bin/sh\nexit " + code);
+        assertTrue(file.toFile().setExecutable(true));
+        try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
+            assertEquals(
+                    state,
+                    ControlScript.find(home, "db", "n1")
+                            .orElseThrow()
+                            .status(programs.exec(), PackageToken.NONE, Duration.ofMinutes(1))
+                            .getClass()
+                            .getSimpleName());
+        }
     }
 }

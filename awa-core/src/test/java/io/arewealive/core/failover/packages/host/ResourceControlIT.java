@@ -9,6 +9,7 @@ import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.ResourceAction;
 import io.arewealive.core.failover.agents.Resources;
 import io.arewealive.core.failover.packages.records.PackageVariables;
+import io.arewealive.core.failover.packages.rules.ResourceState;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.exec.Execution;
 import io.arewealive.testkit.MarkerAgent;
@@ -60,9 +61,9 @@ class ResourceControlIT {
 
     @Test
     void startsInOrderAndStopsInReverse() throws Exception {
-        assertEquals(ControlScript.STOPPED, code(call("status", PackageToken.NONE)));
+        assertEquals("Stopped", status(PackageToken.NONE));
         assertTrue(call("start", run).isDone());
-        assertTrue(call("status", run).isDone());
+        assertEquals("Running", status(run));
         assertTrue(call("stop", run).isDone());
 
         assertEquals(List.of("start disk", "start db", "stop db", "stop disk"), agent.calls());
@@ -70,22 +71,21 @@ class ResourceControlIT {
 
     @ParameterizedTest
     @CsvSource({
-        "0, 0, 2, 0",
-        "0, 7, 2, 4",
-        "7, 1, 4, 4",
-        "0, 190, 2, 2",
-        "190, 1, 2, 4",
-        "7, 5, 127, 4",
-        "6, 0, 2, 4",
-        "5, 1, 4, 4",
-        "7, 8, 4, 4"
+        "0, 0, Running, Running",
+        "0, 7, Running, Stopped",
+        "7, 1, Failed, Stopped",
+        "0, 190, Running, Degraded",
+        "190, 1, Running, Failed",
+        "7, 5, NotInstalled, Stopped",
+        "6, 0, Running, NotInstalled",
+        "5, 1, Failed, NotInstalled",
+        "7, 8, Failed, Stopped"
     })
-    void translatesExitCodes(int disk, int db, long probe, long monitor) throws Exception {
+    void translatesExitCodes(int disk, int db, String probe, String monitor) throws Exception {
         agent.on("disk", "monitor", "exit " + disk);
         agent.on("db", "monitor", "exit " + db);
 
-        assertEquals(
-                List.of(probe, monitor), List.of(code(call("status", PackageToken.NONE)), code(call("status", run))));
+        assertEquals(List.of(probe, monitor), List.of(status(PackageToken.NONE), status(run)));
     }
 
     @Test
@@ -141,9 +141,9 @@ class ResourceControlIT {
                     "echo \"$1 $OCF_RESOURCE_INSTANCE $OCF_RESKEY_CRM_meta_timeout $OCF_RESKEY_CRM_meta_interval $OCF_RESKEY_password\" >>said");
         }
 
-        call("status", PackageToken.NONE);
+        status(PackageToken.NONE);
         call("start", run);
-        call("status", run);
+        status(run);
         call("stop", run);
 
         assertLinesMatch(
@@ -164,7 +164,7 @@ class ResourceControlIT {
         use(agent.resources("db") + "start_timeout = 300\n");
         agent.on("db", "start", "echo $OCF_RESKEY_CRM_meta_timeout >said");
 
-        call("status", PackageToken.NONE);
+        status(PackageToken.NONE);
         call("start", run);
 
         assertEquals("300000\n", Files.readString(home.resolve("said")));
@@ -223,8 +223,8 @@ class ResourceControlIT {
         use(agent.resources("db OCF_CHECK_LEVEL=20"));
         agent.on("db", "monitor", "echo level=$OCF_CHECK_LEVEL >>said");
 
-        call("status", PackageToken.NONE);
-        call("status", run);
+        status(PackageToken.NONE);
+        status(run);
 
         assertEquals(List.of("level=", "level=20"), Files.readAllLines(home.resolve("said")));
         assertEquals(
@@ -296,7 +296,7 @@ class ResourceControlIT {
         assertTrue(call("start", run).isDone());
         Files.delete(home.resolve("agent"));
 
-        assertEquals(ControlScript.DEGRADED, code(call("status", run)));
+        assertEquals("Degraded", status(run));
     }
 
     private void use(String text) throws IOException {
@@ -312,7 +312,8 @@ class ResourceControlIT {
         return control.call(programs.exec(), word, token, LIMIT, word.equals("start"));
     }
 
-    private static long code(Execution execution) {
-        return execution.exitCode().orElseThrow();
+    private String status(PackageToken token) throws InterruptedException {
+        ResourceState state = control.status(programs.exec(), token, LIMIT);
+        return state.getClass().getSimpleName();
     }
 }
