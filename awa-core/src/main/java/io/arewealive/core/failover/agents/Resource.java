@@ -59,6 +59,11 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
      */
     String command(Call call, String wrapper);
 
+    /** Returns shell commands that must precede each {@link #command}. Resources of one kind have the same, so once is enough for all. */
+    default String prelude() {
+        return "";
+    }
+
     /**
      * Compares the resource with what its agent says about itself. Starts and stops nothing.
      *

@@ -3,7 +3,6 @@ package io.arewealive.core.failover.agents;
 import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
-import io.arewealive.core.process.ShellText;
 import io.arewealive.exec.Execution;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,15 +28,22 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
 
     @Override
     public String command(Resource.Call call, String wrapper) {
-        return "exec " + wrapper + "/bin/sh -c " + ShellText.quoted("unit=$1; " + SystemdCommands.of(call))
-                + " awa-unit " + ShellText.quoted(unit);
+        boolean isProbe =
+                call.action() == ResourceAction.MONITOR && call.interval().isZero();
+        return "exec " + wrapper
+                + SystemdScript.words(isProbe ? "probe" : call.action().word(), unit);
+    }
+
+    @Override
+    public String prelude() {
+        return SystemdScript.DEFINITION;
     }
 
     @Override
     public Inspection inspect(NodeExec exec) throws IOException, InterruptedException {
         Execution shown = exec.runUnrecorded(
                 label,
-                ProgramCall.of(List.of("/bin/sh", "-c", SystemdCommands.INSPECT, "awa-unit", unit), QUERY_LIMIT)
+                ProgramCall.of(SystemdScript.command("inspect", unit), QUERY_LIMIT)
                         .forPackage());
         if (!shown.isDone()) {
             throw new IOException("it needs a host with systemd, but systemctl " + ExitDescriptions.describe(shown));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /**
  * Controls the resources of a package file.
@@ -114,7 +115,8 @@ record ResourceControl(
      */
     @Override
     public String stopLine(PackageToken run) {
-        var line = new StringBuilder(script.exports(run) + CLOCK + "end=$((now + "
+        String preludes = resources().stream().map(Resource::prelude).distinct().collect(Collectors.joining());
+        var line = new StringBuilder(script.exports(run) + preludes + CLOCK + "end=$((now + "
                 + definition.stop().toMillis() + ")); ");
         for (int index = resources().size() - 1; index >= 0; index--) {
             Resource resource = resources().get(index);
@@ -296,7 +298,7 @@ record ResourceControl(
                             + ShellText.quoted(run.resourceFile(resources().indexOf(resource))
                                     .toString()) + "; ";
             Execution execution = shell(
-                    script.exports(run) + file + resource.command(call, ""),
+                    script.exports(run) + file + resource.prelude() + resource.command(call, ""),
                     call.limit(),
                     action == ResourceAction.START);
             left = left.minus(execution.took());

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands for a unit, with a script in place of {@code systemctl}. {@code packaging/src/test/resources.sh} uses the real one. */
 @EnabledOnOs(OS.LINUX)
-class SystemdCommandsIT {
+class SystemdScriptIT {
     /** A file {@code on-VERB} changes the next call of that verb. Later lines of the state replace earlier ones. */
     private static final String SYSTEMCTL = """
             #!/bin/sh
@@ -184,8 +184,10 @@ class SystemdCommandsIT {
     }
 
     private int call(ResourceAction action) throws Exception {
-        String line = new SystemdUnit("web", "web", Map.of())
-                .command(new Resource.Call(action, Duration.ofMinutes(1), Duration.ofSeconds(4), "n1"), "timeout 60 ");
+        var unit = new SystemdUnit("web", "web", Map.of());
+        String line = unit.prelude()
+                + unit.command(
+                        new Resource.Call(action, Duration.ofMinutes(1), Duration.ofSeconds(4), "n1"), "timeout 60 ");
         var shell = new ProcessBuilder("/bin/sh", "-c", line).directory(home.toFile());
         shell.environment().put("PATH", home + ":" + System.getenv("PATH"));
         shell.environment().put(Resource.FILE_VARIABLE, home.resolve("restarts").toString());

@@ -1,0 +1,184 @@
+# shellcheck shell=sh
+# Presents the systemd unit $2 as an OCF resource agent, and ends with an exit code of that specification. The caller limits the time. $1 is:
+#   start, stop   as for an agent
+#   probe         reports the state
+#   monitor       the same during a run, with the restarts by systemd, which are counted in the file $AWA_RESOURCE_FILE
+#   inspect       prints properties of the unit, and the stop limits of the services that stop with it
+# Indentation and lines with only a comment are removed before it runs.
+action=$1 unit=$2 restarts=0
+
+# While systemd is executed again, as in its upgrade, calls fail or lose their reply. That says nothing about the unit.
+show() {
+  until state=$(systemctl show "$@" -- "$unit") && [ -n "$state" ]; do
+    [ $? != 127 ] && [ "$(systemctl is-system-running)" != offline ] || exit 5
+    sleep 0.2
+  done
+}
+
+query() {
+  show -p Id,LoadState,ActiveState,Result,Job,InvocationID,NRestarts
+  for each in $state; do
+    case $each in
+      Id=*) id=${each#*=} ;;
+      LoadState=*) load=${each#*=} ;;
+      ActiveState=*) active=${each#*=} ;;
+      Result=*) result=${each#*=} ;;
+      Job=*) pending=${each#*=} ;;
+      InvocationID=*) invocation=${each#*=} ;;
+      NRestarts=*) restarts=${each#*=} ;;
+    esac
+  done
+}
+
+# related PROPERTIES TYPE: prints the units of that type in these properties, one in each line
+related() {
+  show --value -p "LoadState,$1"
+  printf %s "$state" | tr -d '"' | tr -s '\\ ' '\\\n' | grep "[.]$2\$"
+}
+
+# Sets parts to the services that stop with the unit, and fails if there are none.
+find_parts() {
+  parts=$(related Triggers,ConsistsOf,BoundBy service)
+}
+
+job() {
+  said=$(systemctl --no-ask-password "$@" -- "$unit" 2>&1) && return
+  code=$?
+  printf 'ocf-exit-reason:%s\n' "$said" >&2
+  [ $code != 5 ] || exit 5
+  query
+  return 1
+}
+
+name_hold() {
+  hold=awa-holds-$(printf %s "$unit" | cksum | tr ' ' -).service
+}
+
+# At a shutdown, systemd would stop all units at once. So each has a transient unit that must stop before it, and that lasts until the server
+# releases it or has ended. An order between the unit and the server itself would form a cycle with After=multi-user.target, which systemd breaks
+# by dropping any stop. Such a unit also delays the stop of the server, so the transient unit begins that.
+hold() {
+  name_hold
+  server=$(sed -n 's|.*:/system[.]slice/\(.*[.]slice/\)*\([^/]*[.]service\).*|\2|p' /proc/self/cgroup | head -n 1)
+  [ -n "$server" ] || return 0
+  stop_server="! systemctl is-system-running | grep -qx stopping || systemctl stop --job-mode=ignore-dependencies '$server'"
+  for _ in 1 2 3 4; do
+    query
+    systemctl --quiet is-active "$hold" && return
+    systemd-run --quiet --no-ask-password --collect --unit="$hold" --description="AWA stops $unit" \
+      -p "After=$(printf %s "$id" | sed 's/\\/&&/g')" -p KillMode=mixed -p SuccessExitStatus=SIGKILL -p TimeoutStopSec=30min \
+      /bin/sh -c "trap : TERM; sleep infinity & wait; $stop_server" && return
+  done
+}
+
+# A start is repeated only while it is pending, or if it has not reached the unit.
+start() {
+  hold
+  query
+  former=$invocation
+  for _ in 1 2 3 4; do
+    if job start || [ "$active" = active ]; then
+      query
+      echo "$restarts 0" >"$AWA_RESOURCE_FILE"
+      exit 0
+    fi
+    [ -n "$pending" ] || [ "$invocation" = "$former" ] || break
+  done
+  exit 1
+}
+
+# A socket that the unit has pulled in would start it again.
+stop_triggers() {
+  for socket in $(related TriggeredBy socket); do
+    related Requires,Wants socket | grep -qxF -- "$socket" && systemctl --no-ask-password stop --job-mode="$mode" -- "$socket"
+  done
+}
+
+# systemd does not stop the service of a timer, and does not wait for those of a target. A service that refuses its stop is awaited.
+stop_parts() {
+  find_parts || return 0
+  # shellcheck disable=SC2086 # one argument for each service
+  systemctl --no-ask-password stop --job-mode="$mode" -- $parts && return
+  for unit in $parts; do
+    until job stop --job-mode="$mode" || [ "$active" = inactive ] || [ "$active" = failed ]; do sleep 1; done
+  done
+}
+
+stop() {
+  name_hold
+  for _ in 1 2 3 4; do
+    systemctl --no-ask-password kill -s KILL "$hold" 2>/dev/null
+    # At a shutdown, the stop of a mount would wait for that of the server, which waits for this one.
+    mode=replace
+    [ "$(systemctl is-system-running)" != stopping ] || mode=ignore-dependencies
+    stop_triggers
+    job stop --job-mode="$mode" || continue
+    stop_parts
+    exit 0
+  done
+  exit 1
+}
+
+# One restart by systemd is reported once, and a second one within ten minutes is a failure: the unit could otherwise crash for ever, and would
+# not move. The file has the restarts that were seen, and the uptime until which another one is a failure.
+check_restarts() {
+  if ! read -r seen until <"$AWA_RESOURCE_FILE"; then
+    seen=$restarts until=0
+    echo "$seen 0" >"$AWA_RESOURCE_FILE"
+  fi
+  read -r up _ </proc/uptime
+  while :; do
+    if [ $((restarts - seen)) -gt $((${up%.*} < until ? 0 : 1)) ]; then
+      echo 'ocf-exit-reason:systemd has restarted it repeatedly' >&2
+      exit 1
+    fi
+    # A unit is inactive, with a pending job, while one that it requires is restarted.
+    case $active:$pending in
+      activating:* | deactivating:* | inactive:[1-9]*) sleep 0.2 ;;
+      *) break ;;
+    esac
+    query
+  done
+  if [ "$restarts" -gt "$seen" ] && [ "$active" = active ]; then
+    echo "$restarts $((${up%.*} + 600))" >"$AWA_RESOURCE_FILE"
+    echo 'ocf-exit-reason:systemd has restarted it' >&2
+    exit 190
+  fi
+  [ "$restarts" -ge "$seen" ] || echo "$restarts $until" >"$AWA_RESOURCE_FILE"
+}
+
+report_state() {
+  echo "LoadState=$load ActiveState=$active Result=$result" >&2
+  case $active in
+    active | reloading | refreshing) exit 0 ;;
+    inactive | failed) ;;
+    *) exit 1 ;;
+  esac
+  [ "$load" = loaded ] || exit 5
+  # shellcheck disable=SC2086 # one argument for each service
+  find_parts && systemctl is-active -- $parts | grep -qx deactivating && exit 1
+  exit 7
+}
+
+inspect() {
+  systemctl show -p LoadState,UnitFileState,RemainAfterExit,TimeoutStartUSec,TimeoutStopUSec -- "$unit" || exit
+  # shellcheck disable=SC2086 # one argument for each service
+  if find_parts; then systemctl show -p TimeoutStopUSec -- $parts; fi
+  exit 0
+}
+
+case $action in
+  start) start ;;
+  stop) stop ;;
+  probe)
+    query
+    report_state
+    ;;
+  monitor)
+    query
+    check_restarts
+    report_state
+    ;;
+  inspect) inspect ;;
+  *) exit 3 ;;
+esac
