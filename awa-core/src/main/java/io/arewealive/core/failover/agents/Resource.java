@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A part of a package that another program controls. Immutable. */
 public sealed interface Resource permits OcfResource, SystemdUnit {
@@ -70,6 +71,15 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
      * @throws IOException if the agent is missing, or does not describe itself
      */
     Inspection inspect(NodeExec exec) throws IOException, InterruptedException;
+
+    default boolean isUnit() {
+        return this instanceof SystemdUnit;
+    }
+
+    /** Returns the systemd unit for which a stop of this resource is waiting; empty if there is none, or systemd does not answer. */
+    default Optional<String> findStoppingUnit(NodeExec exec) throws InterruptedException {
+        return Optional.empty();
+    }
 
     /** Returns whether its agent cannot be called at this moment. */
     default boolean isAbsent() {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A systemd unit, presented as an OCF agent. */
 record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limits) implements Resource {
@@ -20,6 +21,7 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     private static final String WITHIN_LIMIT = "[\\d.]+[mu]?s|1min( ([1-3]?\\d|40)s)?";
 
     private static final Duration QUERY_LIMIT = Duration.ofSeconds(20);
+    private static final Duration POLL_LIMIT = Duration.ofSeconds(5);
 
     @Override
     public String agent() {
@@ -37,6 +39,15 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     @Override
     public String prelude() {
         return SystemdScript.DEFINITION;
+    }
+
+    @Override
+    public Optional<String> findStoppingUnit(NodeExec exec) throws InterruptedException {
+        Execution asked = exec.runUnrecorded(
+                label,
+                ProgramCall.of(SystemdScript.command("stopping", unit), POLL_LIMIT)
+                        .forPackage());
+        return asked.isDone() ? asked.out().lines().findFirst() : Optional.empty();
     }
 
     @Override
@@ -87,7 +98,9 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                 warnings.put(
                         action,
                         "systemd limits its " + action.word() + " to " + time + ", but AWA takes it for failed after "
-                                + JOB_LIMIT.toSeconds() + " s; state the time that it needs with "
+                                + JOB_LIMIT.toSeconds() + " s"
+                                + (action == ResourceAction.STOP ? ", unless the stop is planned" : "")
+                                + "; if it needs more, state that time with "
                                 + action.parameter());
             }
         }

@@ -8,6 +8,7 @@ import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.leadership.rules.Decision;
+import io.arewealive.core.failover.leadership.rules.KeptLease;
 import io.arewealive.core.failover.leadership.rules.LeadershipRules;
 import io.arewealive.core.failover.lease.LeaseLosses;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
@@ -48,6 +49,9 @@ public final class LeadershipController {
     private final Map<String, Participation> participations = new ConcurrentHashMap<>();
     /** Leaderships whose work on this node is stopped by another process. */
     private final Set<String> externallyStopped = ConcurrentHashMap.newKeySet();
+
+    /** The leases of those leaderships. */
+    private final Map<String, KeptLease> keptLeases = new ConcurrentHashMap<>();
 
     /** The participations with a stop timeout, for which a closing node waits. */
     private final Set<Participation> awaited = ConcurrentHashMap.newKeySet();
@@ -174,6 +178,12 @@ public final class LeadershipController {
                 ending.stop(),
                 UNLIMITED); // the lease is not released until the work is stopped
         return new Guarded(part);
+    }
+
+    /** Returns the time until the lease of such a leadership may expire, also while its work stops for a handover; zero if it may have. */
+    public Duration leaseRemaining(String name, long token) {
+        KeptLease lease = keptLeases.get(name);
+        return lease == null ? Duration.ZERO : lease.remaining(token, now());
     }
 
     /**
@@ -341,6 +351,8 @@ public final class LeadershipController {
         leaderships.leasesLost(context.snapshot().get().keys().freshness()::isLeaseLost);
         leadershipStates = snapshot.leadershipStates();
         leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
+        externallyStopped.forEach(name -> keptLeases.compute(
+                name, (key, former) -> leaderships.keptLease(key).orElse(null)));
         afterDecisions.forEach(this::isolated);
         afterDecisions.clear();
     }

@@ -236,7 +236,7 @@ public final class PackageController implements AutoCloseable {
                 threads.node(), running, this::snapshot, context.node().nanos());
         closing = true;
         LockSupport.unpark(thread);
-        Threads.join(thread, handover.longestStop());
+        handover.awaitStops(thread);
         thread.interrupt();
         Threads.join(thread, CLOSE_TIMEOUT);
         handover.await(running.keySet());

@@ -136,6 +136,8 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
             candidacy.orElseThrow().leave();
         } else if (decision instanceof PackageDecision.Resign resign) {
             candidacy.orElseThrow().resign(resign.pause());
+        } else if (decision instanceof PackageDecision.ExtendStop) {
+            run.orElseThrow().extendStop();
         } else if (decision instanceof PackageDecision.CancelFence) {
             fences.cancel();
         } else if (decision instanceof PackageDecision.Warn warn) {
@@ -203,6 +205,16 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     @Override
     public Optional<LocalNode.Lease> lease() {
         return lease;
+    }
+
+    @Override
+    public Duration leaseRemaining(long token) {
+        return context.leaderships().leaseRemaining(PackageController.LEADERSHIP + name, token);
+    }
+
+    @Override
+    public Optional<String> stoppingUnit() {
+        return run().flatMap(PackageRun::stoppingUnit);
     }
 
     @Override

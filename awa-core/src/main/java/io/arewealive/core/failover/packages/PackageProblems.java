@@ -53,7 +53,8 @@ public final class PackageProblems {
                                             overruled(view),
                                             stoppedInMaintenance(view, wording))
                                     .flatMap(Optional::stream),
-                            Stream.concat(unusableElsewhere(view), HostProblems.of(view)));
+                            Stream.of(unusableElsewhere(view), HostProblems.of(view), OperationProblems.of(view))
+                                    .flatMap(all -> all));
                 })
                 .toList();
     }

@@ -45,6 +45,7 @@ final class PackageRun {
     private volatile StopSupervisor.Order order = StopSupervisor.Order.NONE;
     private volatile boolean isStopping;
     private volatile boolean hasEnded;
+    private volatile Optional<String> stoppingUnit = Optional.empty();
     private volatile OptionalLong stoppedNanos = OptionalLong.empty();
 
     /** The stop supervisor with which this run is registered. Guarded by this. */
@@ -136,7 +137,10 @@ final class PackageRun {
 
     /** Returns for how long certainly no other node can run the package; zero if this node may no longer hold it. */
     private Duration untilOthers() {
-        Duration left = candidacy.left();
+        return untilOthers(candidacy.left());
+    }
+
+    private Duration untilOthers(Duration left) {
         return left.isZero()
                 ? left
                 : Collections.min(List.of(left, MAX_ADDRESS_TIME))
@@ -185,13 +189,15 @@ final class PackageRun {
         while (true) {
             StopSupervisor supervisor = supervisors.last();
             try {
-                int code = supervisor.stop(token.number(), limit);
+                int code = supervisor.stop(
+                        token.number(), limit, () -> stoppingUnit = control.findStoppingUnit(context.exec()));
                 control.log(supervisor.output(token.number()));
                 return code == 0
                         ? end()
                         : CallResult.failed("it cannot be stopped (exit code " + code + ")" + stopDetails(supervisor));
             } catch (IOException e) {
-                if (context.threads().nowNanos() - deadlineNanos > 0) {
+                stoppingUnit = Optional.empty();
+                if (context.threads().nowNanos() - deadlineNanos > 0 && !supervisor.isExtended(token.number())) {
                     return stoppedNanos().isPresent()
                             ? end()
                             : CallResult.failed("it is not stopped in time" + stopDetails(supervisor));
@@ -200,6 +206,27 @@ final class PackageRun {
                 Thread.sleep(SUPERVISOR_PAUSE.toMillis());
             }
         }
+    }
+
+    /** Returns the unit that systemd was still stopping when it was last asked. */
+    Optional<String> stoppingUnit() {
+        return stoppingUnit;
+    }
+
+    /** See {@link PackageDecision.ExtendStop}. The watchdog comes first, so that its deadline is never the earlier one. */
+    void extendStop() throws IOException {
+        context.watchdog().postpone(token.number(), () -> untilOthers(leaseRemaining()));
+        synchronized (this) {
+            if (registry.isPresent()) {
+                registry.get()
+                        .extendStop(
+                                token.number(), () -> leaseRemaining().isZero() ? Duration.ZERO : definition.stop());
+            }
+        }
+    }
+
+    private Duration leaseRemaining() {
+        return context.leaderships().leaseRemaining(PackageController.LEADERSHIP + control.name(), token.token());
     }
 
     private String stopDetails(StopSupervisor supervisor) {

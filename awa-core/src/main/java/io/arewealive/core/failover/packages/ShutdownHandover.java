@@ -1,10 +1,13 @@
 package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageView;
+import io.arewealive.core.failover.packages.records.SlowStop;
 import io.arewealive.core.failover.packages.rules.CandidacyRules;
 import io.arewealive.core.failover.packages.rules.PackageRelations;
+import io.arewealive.core.failover.packages.rules.PackageRules;
 import io.arewealive.core.failover.packages.rules.PackagesSnapshot;
 import java.time.Duration;
 import java.util.Map;
@@ -21,6 +24,7 @@ final class ShutdownHandover {
     private static final AsyncLogger LOG = AsyncLogger.of(ShutdownHandover.class);
     private static final long POLL_MILLIS = 10;
 
+    private static final Duration SLOW_STOP_POLL = Duration.ofMillis(500);
     private static final Duration MARGIN = Duration.ofSeconds(5);
 
     private final String node;
@@ -40,8 +44,31 @@ final class ShutdownHandover {
         this.nanos = nanos;
     }
 
+    /** Waits for the thread that stops the packages. The time begins again while systemd is still stopping one of them. */
+    void awaitStops(Thread stopping) {
+        long limitNanos = longestStop().toNanos();
+        long beginNanos = nanos.getAsLong();
+        long sinceNanos = beginNanos;
+        while (stopping.isAlive()
+                && !Thread.currentThread().isInterrupted()
+                && nanos.getAsLong() - sinceNanos < limitNanos) {
+            Threads.join(stopping, SLOW_STOP_POLL);
+            if (nanos.getAsLong() - beginNanos < SlowStop.LIMIT.toNanos() && isAnyStoppingSlowly()) {
+                sinceNanos = nanos.getAsLong();
+            }
+        }
+    }
+
+    private boolean isAnyStoppingSlowly() {
+        PackagesSnapshot packages = snapshots.get();
+        var rules = new PackageRules(packages, new PackageRelations(packages.definitions()), any -> true);
+        return held.keySet().stream()
+                .anyMatch(name ->
+                        packages.view(name).stoppingSlowly().isPresent() || rules.isFollowerStoppingSlowly(name));
+    }
+
     /** Returns how long it should take at most to stop the packages, after those that depend on them. */
-    Duration longestStop() {
+    private Duration longestStop() {
         boolean isAnyKept = held.keySet().stream().map(snapshots.get()::view).anyMatch(PackageView::keepsRunning);
         var relations = new PackageRelations(snapshots.get().definitions());
         return held.entrySet().stream()

@@ -3,6 +3,7 @@
 #   start, stop   as for an agent
 #   probe         reports the state
 #   monitor       the same during a run, with the restarts by systemd, which are counted in the file $AWA_RESOURCE_FILE
+#   stopping      prints the unit for which a stop is waiting, and fails if there is none
 #   inspect       prints properties of the unit, and the stop limits of the services that stop with it
 # Indentation and lines with only a comment are removed before it runs.
 action=$1 unit=$2 restarts=0
@@ -160,6 +161,26 @@ report_state() {
   exit 7
 }
 
+# systemd enforces the time limits of a unit itself, so one that is deactivating is within them.
+print_stopping() {
+  query
+  [ "$active" != deactivating ] || { printf '%s\n' "$id"; exit 0; }
+  own=$active
+  find_parts
+  for unit in $parts $(related RequiredBy service); do
+    query
+    [ "$active" != deactivating ] || { printf '%s\n' "$unit"; exit 0; }
+  done
+  [ "$own" = inactive ] || [ "$own" = failed ] || exit 1
+  for unit in $parts; do
+    query
+    case $active in inactive | failed) continue ;; esac
+    show -p RefuseManualStop
+    [ "$state" != RefuseManualStop=yes ] || { printf '%s\n' "$unit"; exit 0; }
+  done
+  exit 1
+}
+
 inspect() {
   systemctl show -p LoadState,UnitFileState,RemainAfterExit,TimeoutStartUSec,TimeoutStopUSec -- "$unit" || exit
   # shellcheck disable=SC2086 # one argument for each service
@@ -179,6 +200,7 @@ case $action in
     check_restarts
     report_state
     ;;
+  stopping) print_stopping ;;
   inspect) inspect ;;
   *) exit 3 ;;
 esac

@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.agents;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -192,5 +193,35 @@ class SystemdScriptIT {
         shell.environment().put("PATH", home + ":" + System.getenv("PATH"));
         shell.environment().put(Resource.FILE_VARIABLE, home.resolve("restarts").toString());
         return shell.start().waitFor();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "deactivating, inactive, no, web.service",
+        "inactive, deactivating, no, job.service",
+        "inactive, activating, yes, job.service",
+        "inactive, active, no, ''",
+        "inactive, inactive, yes, ''",
+        "active, activating, yes, ''"
+    })
+    void a_stop_waits_for_what_systemd_is_stopping_or_may_not_stop(
+            String own, String part, String refuses, String awaited) throws Exception {
+        state("Id=web.service ActiveState=" + own);
+        Files.writeString(home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n");
+        on("show", """
+                cp once on-show
+                case $3:$5 in
+                  RefuseManualStop:*) echo RefuseManualStop=%s; exit ;;
+                  *:job.service) echo ActiveState=%s; exit ;;
+                esac
+                """.formatted(refuses, part));
+
+        assertEquals(awaited, output("stopping").strip());
+    }
+
+    private String output(String action) throws Exception {
+        var shell = new ProcessBuilder(SystemdScript.command(action, "web")).directory(home.toFile());
+        shell.environment().put("PATH", home + ":" + System.getenv("PATH"));
+        return new String(shell.start().getInputStream().readAllBytes(), UTF_8);
     }
 }

@@ -212,15 +212,19 @@ final class SimCluster {
                 .get(0);
     }
 
+    List<Problem> problems() {
+        return PackageProblems.of(List.of(shown()), records(), view().status(), Wording.COMMANDS);
+    }
+
     List<ProblemCode> alarms() {
-        return PackageProblems.of(List.of(shown()), records(), view().status(), Wording.COMMANDS).stream()
+        return problems().stream()
                 .filter(problem -> problem.severity() != Severity.INFO)
                 .map(Problem::code)
                 .toList();
     }
 
     List<String> criticalProblems() {
-        return PackageProblems.of(List.of(shown()), records(), view().status(), Wording.COMMANDS).stream()
+        return problems().stream()
                 .filter(problem -> problem.severity() == Severity.CRITICAL)
                 .map(Problem::message)
                 .toList();

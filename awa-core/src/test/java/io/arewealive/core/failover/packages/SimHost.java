@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages;
 import static io.arewealive.core.failover.packages.SimCluster.SECOND;
 import static io.arewealive.core.failover.packages.SimCluster.TICK;
 
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
@@ -40,12 +41,17 @@ final class SimHost {
     static final class ScriptCall {
         private final Consumer<Boolean> then;
         private final boolean succeeds;
+        private boolean awaitsUnit;
         private long remainingNanos;
 
         private ScriptCall(long nanos, boolean succeeds, Consumer<Boolean> then) {
             this.remainingNanos = nanos;
             this.succeeds = succeeds;
             this.then = then;
+        }
+
+        void extend(Duration time) {
+            remainingNanos = Math.max(remainingNanos, time.toNanos());
         }
     }
 
@@ -66,6 +72,12 @@ final class SimHost {
     /** Whether its status command also sees the program on other hosts. */
     boolean hasSharedStatus;
 
+    /** How long systemd needs to stop the program, whether or not a call still waits for it; 0 if the stop command does that itself. */
+    long unitStopSeconds;
+
+    /** The version of the protocol that its node reports. */
+    long protocol = Protocol.VERSION;
+
     HostFacts facts = HostFacts.UNKNOWN;
     boolean hasControl = true;
     boolean isInMaintenance;
@@ -76,6 +88,7 @@ final class SimHost {
 
     private final List<ScriptCall> calls = new ArrayList<>();
     private final Map<String, NodeStatus> rows = new HashMap<>();
+    private OptionalLong unitStopsAt = OptionalLong.empty();
     private long frozenUntil;
     private long pausedUntil;
     private long cutUntil;
@@ -96,9 +109,14 @@ final class SimHost {
         if (cluster.now < frozenUntil) {
             return;
         }
+        if (isUnitStopping() && cluster.now >= unitStopsAt.getAsLong()) {
+            log("unit has stopped");
+            unitStopsAt = OptionalLong.empty();
+            programRuns = false;
+        }
         for (ScriptCall call : List.copyOf(calls)) {
             call.remainingNanos -= TICK;
-            if (call.remainingNanos <= 0 && calls.remove(call)) {
+            if ((call.remainingNanos <= 0 || (call.awaitsUnit && !programRuns)) && calls.remove(call)) {
                 call.then.accept(call.succeeds);
             }
         }
@@ -121,7 +139,7 @@ final class SimHost {
     }
 
     ScriptCall callStop(Duration limit, Consumer<Boolean> then) {
-        return call(Word.STOP, limit, succeeds -> {
+        Consumer<Boolean> ended = succeeds -> {
             log(succeeds ? "stop succeeds" : "stop fails");
             programRuns &= !succeeds;
             if (programRuns) {
@@ -130,7 +148,21 @@ final class SimHost {
                 stoppedNanos = OptionalLong.of(cluster.now);
             }
             then.accept(!programRuns && behaviors.getOrDefault(Word.STATUS, Behavior.SUCCEED) == Behavior.SUCCEED);
-        });
+        };
+        if (unitStopSeconds == 0) {
+            return call(Word.STOP, limit, ended);
+        }
+        if (programRuns && !isUnitStopping()) {
+            unitStopsAt = OptionalLong.of(cluster.now + unitStopSeconds * SECOND);
+        }
+        var call = new ScriptCall(limit.toNanos(), false, any -> ended.accept(!programRuns));
+        call.awaitsUnit = true;
+        calls.add(call);
+        return call;
+    }
+
+    boolean isUnitStopping() {
+        return unitStopsAt.isPresent();
     }
 
     void log(String what) {
@@ -178,10 +210,14 @@ final class SimHost {
 
     private NodeStatus plainRow(boolean isOnline) {
         return rows.computeIfAbsent(
-                name + isOnline,
+                name + isOnline + protocol,
                 unused -> NodeStatus.COLUMNS.with(
                         NodeStatus.unknown(id, name, address, 7800, Lifetime.PERMANENT, Instant.EPOCH, ""),
-                        Map.of("status", (isOnline ? NodeState.ONLINE : NodeState.OFFLINE).word())));
+                        Map.of(
+                                "status",
+                                (isOnline ? NodeState.ONLINE : NodeState.OFFLINE).word(),
+                                "protocol",
+                                protocol)));
     }
 
     void startServer() {
@@ -212,6 +248,7 @@ final class SimHost {
         log("is off");
         watchdog.stopEnded(true);
         programRuns = false;
+        unitStopsAt = OptionalLong.empty();
         frozenUntil = 0;
     }
 

@@ -209,6 +209,9 @@ class SimServer implements LocalNode {
             leaderships.withdraw(LEADERSHIP);
         } else if (decision instanceof PackageDecision.Resign resign) {
             leaderships.resign(LEADERSHIP, resign.pause(), cluster.now);
+        } else if (decision instanceof PackageDecision.ExtendStop) {
+            host.watchdog.permit(leaseRemaining(run.orElseThrow().token()).plus(definition.stopAllowance()));
+            call.orElseThrow().extend(definition.stop());
         } else if (decision instanceof PackageDecision.CancelFence) {
             fence.ifPresent(host::cancel);
         } else if (decision instanceof PackageDecision.Fence request) {
@@ -350,6 +353,19 @@ class SimServer implements LocalNode {
         return lead.filter(each -> candidacy.isPresent() && each.token() != leftToken)
                 .map(each -> new LocalNode.Lease(
                         each.token(), each.holder(), Duration.ofNanos(Math.max(0, each.untilNanos() - cluster.now))));
+    }
+
+    @Override
+    public Duration leaseRemaining(long token) {
+        return leaderships
+                .keptLease(LEADERSHIP)
+                .map(each -> each.remaining(token, cluster.now))
+                .orElse(Duration.ZERO);
+    }
+
+    @Override
+    public Optional<String> stoppingUnit() {
+        return Optional.of("db.service").filter(any -> isStopping && host.isUnitStopping());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PackageVariables;
+import io.arewealive.core.failover.packages.records.SlowStop;
 import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.failover.PackageChange;
@@ -137,7 +138,7 @@ public final class KnownPackages {
     }
 
     /**
-     * Waits until a package runs on a node, for as long as its stop, those of the packages after it, and its start may take.
+     * Waits until a package runs on a node, for as long as its stop, those of the packages after it, and its start may take. A {@link SlowStop} adds to that.
      *
      * @throws CommandFailed if it does not run there within that time
      */
@@ -148,13 +149,21 @@ public final class KnownPackages {
                 .plus(definition.start())
                 .plus(EXTRA_TIME)
                 .plus(new PackageRelations(definitions(server)).longestWait(name));
+        boolean mayBeSlow = definitions(server).values().stream().anyMatch(PackageDefinition::mayStopSlowly);
         long begin = System.nanoTime();
+        long since = begin;
         PackageStatus now = existing(server, name);
         while (!(now.node().filter(node::equals).isPresent() && now.state().isRunning())) {
-            if (System.nanoTime() - begin > timeout.toNanos()) {
+            if (mayBeSlow
+                    && now.state() == PackageState.HALTING
+                    && System.nanoTime() - begin < SlowStop.LIMIT.toNanos()) {
+                since = System.nanoTime();
+            }
+            if (System.nanoTime() - since > timeout.toNanos()) {
                 throw new CommandFailed(
                         Exit.FAILED,
-                        "package \"" + name + "\" is not running on " + node + " after " + timeout.toSeconds()
+                        "package \"" + name + "\" is not running on " + node + " after "
+                                + Duration.ofNanos(since - begin).plus(timeout).toSeconds()
                                 + " s: it is "
                                 + Words.of(now.state())
                                 + now.node().map(at -> " on " + at).orElse("")

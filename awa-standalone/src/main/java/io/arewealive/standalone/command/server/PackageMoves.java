@@ -3,6 +3,7 @@ package io.arewealive.standalone.command.server;
 import io.arewealive.Awa;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.failover.packages.records.SlowStop;
 import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.kv.Consistency;
@@ -40,7 +41,8 @@ record PackageMoves(List<String> packages, Duration maxDuration) {
                 .map(name -> definition(awa, name).longestMove().plus(relations.longestWait(name)))
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
-        return new PackageMoves(here, longest);
+        boolean mayBeSlow = !here.isEmpty() && plans.values().stream().anyMatch(PackageDefinition::mayStopSlowly);
+        return new PackageMoves(here, mayBeSlow ? longest.plus(SlowStop.LIMIT) : longest);
     }
 
     private static PackageDefinition definition(Awa awa, String name) {

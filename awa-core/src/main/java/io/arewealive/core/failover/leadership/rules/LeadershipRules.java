@@ -569,6 +569,16 @@ public final class LeadershipRules {
         return Objects.requireNonNull(leaderships.get(name)).lease().expiredSince(nowNanos);
     }
 
+    /** Returns the lease that this node renews for a leadership, also while its work stops for a handover. */
+    public Optional<KeptLease> keptLease(String name) {
+        return find(
+                        name,
+                        leadership -> leadership.isKept(nowNanos)
+                                && leadership.lease().isHeld(nowNanos))
+                .map(leadership ->
+                        new KeptLease(leadership.token(), leadership.lease().untilNanos()));
+    }
+
     /** Returns whether this node neither holds nor competes for any leadership. */
     public boolean isDone() {
         return leaderships.isEmpty();

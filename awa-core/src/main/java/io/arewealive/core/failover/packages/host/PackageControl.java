@@ -40,6 +40,11 @@ public interface PackageControl {
      */
     String stopLine(PackageToken run);
 
+    /** Returns a unit that systemd is still stopping, and for whose stop no operator has set a limit. Asks systemd, and waits briefly. */
+    default Optional<String> findStoppingUnit(NodeExec exec) throws InterruptedException {
+        return Optional.empty();
+    }
+
     /** Returns what to add to the message about a failed command, if the file suggests a cause; otherwise an empty text. */
     default String doubt(String word) {
         return "";

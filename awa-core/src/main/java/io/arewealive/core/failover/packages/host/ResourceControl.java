@@ -34,6 +34,7 @@ record ResourceControl(
         implements PackageControl {
     private static final AsyncLogger LOG = AsyncLogger.of(ResourceControl.class);
     private static final long FAILED = 4;
+    private static final int KILLED = 137;
     private static final int MAX_LOG_LINES = 200;
 
     private static final Duration STOP_RESERVE = Duration.ofSeconds(5);
@@ -98,15 +99,37 @@ record ResourceControl(
 
     /** A limit in the file replaces the advice of the agents, and that of a resource comes first. */
     private Duration limit(Resource resource, ResourceAction action, Duration left) {
-        boolean isChosen = !script.lines()
+        Duration usual = hasLimitInFile(action)
+                ? left
+                : advised.getOrDefault(resource, Map.of()).getOrDefault(action, left);
+        Duration own = resource.limits().getOrDefault(action, usual);
+        return Duration.ofMillis(Math.max(1, Math.min(own.toMillis(), left.toMillis())));
+    }
+
+    private boolean hasLimitInFile(ResourceAction action) {
+        return !script.lines()
                 .orElseThrow()
                 .properties()
                 .getOrDefault(action.variable(), "")
                 .isEmpty();
-        Duration usual =
-                isChosen ? left : advised.getOrDefault(resource, Map.of()).getOrDefault(action, left);
-        Duration own = resource.limits().getOrDefault(action, usual);
-        return Duration.ofMillis(Math.max(1, Math.min(own.toMillis(), left.toMillis())));
+    }
+
+    private boolean mayStopSlowly(Resource resource) {
+        return resource.isUnit()
+                && !resource.limits().containsKey(ResourceAction.STOP)
+                && !hasLimitInFile(ResourceAction.STOP);
+    }
+
+    @Override
+    public Optional<String> findStoppingUnit(NodeExec exec) throws InterruptedException {
+        for (int index = resources().size() - 1; index >= 0; index--) {
+            Resource resource = resources().get(index);
+            Optional<String> unit = mayStopSlowly(resource) ? resource.findStoppingUnit(exec) : Optional.empty();
+            if (unit.isPresent()) {
+                return unit;
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -116,28 +139,54 @@ record ResourceControl(
     @Override
     public String stopLine(PackageToken run) {
         String preludes = resources().stream().map(Resource::prelude).distinct().collect(Collectors.joining());
-        var line = new StringBuilder(script.exports(run) + preludes + CLOCK + "end=$((now + "
+        var line = new StringBuilder(script.exports(run) + preludes + extensionFunction(run) + CLOCK + "end=$((now + "
                 + definition.stop().toMillis() + ")); ");
         for (int index = resources().size() - 1; index >= 0; index--) {
             Resource resource = resources().get(index);
             line.append("""
-                    code=1; [ -n "$AWA_LOOK" ] || { printf '\\n%%s\\n' %s; (%s) 2>&1; code=$?; }; \
+                    code=1; [ -n "$AWA_LOOK" ] || { printf '\\n%%s\\n' %s; %s; }; \
                     (%s) >/dev/null 2>&1; \
                     case $code:$? in *:7) ;; 0:0|0:8|0:19[01]) exit 1 ;; 0:*) ;; *:[2-6]|*:12[67]) [ -e %s ] || exit 1 ;; *) exit 1 ;; esac;\s""".formatted(
-                    ShellText.quoted(STOPPING + resource.label()),
-                    stopTime(index)
-                            + limited(resource, ResourceAction.STOP, "env " + Resource.LIMIT_VARIABLE + "=$millis "),
-                    limited(resource, ResourceAction.MONITOR, ""),
-                    ShellText.quoted(run.unstarted(index).toString())));
+                            ShellText.quoted(STOPPING + resource.label()),
+                            stopCommand(index),
+                            limited(resource, ResourceAction.MONITOR, "", seconds(resource, ResourceAction.MONITOR)),
+                            ShellText.quoted(run.unstarted(index).toString())));
         }
         return line + "exit 0";
     }
 
-    private String limited(Resource resource, ResourceAction action, String wrapper) {
-        Duration limit = limit(resource, action, definition.stop());
+    /** Defines a function that sets {@code extra} to the milliseconds for which the stop is still extended, and moves {@code end} with it. */
+    private static String extensionFunction(PackageToken run) {
+        return "extension() { extra=; read -r extra 2>/dev/null <"
+                + ShellText.quoted(run.file(StopSupervisor.EXTENSION).toString()) + "; " + CLOCK
+                + "extra=$((${extra:-0} * 10 - now)); end=$((now + extra > end ? now + extra : end)); }; ";
+    }
+
+    /**
+     * Returns the commands that stop a resource and set {@code code}. A unit that runs out of time is asked again while the stop is extended:
+     * the time limit has only ended {@code systemctl}, and systemd has continued.
+     */
+    private String stopCommand(int index) {
+        Resource resource = resources().get(index);
+        String stop = "(" + stopTime(index)
+                + limited(resource, ResourceAction.STOP, "env " + Resource.LIMIT_VARIABLE + "=$millis ", "$seconds")
+                + ") 2>&1; code=$?";
+        return "extension; seconds=" + seconds(resource, ResourceAction.STOP) + "; "
+                + (mayStopSlowly(resource)
+                        ? "while " + stop + "; extension; [ $code = " + KILLED
+                                + " ] && [ $extra -gt 0 ]; do seconds=$((extra / 1000 + 1)); done"
+                        : stop);
+    }
+
+    private String seconds(Resource resource, ResourceAction action) {
+        return Long.toString(
+                Math.max(1, limit(resource, action, definition.stop()).toSeconds()));
+    }
+
+    private String limited(Resource resource, ResourceAction action, String wrapper, String seconds) {
         return resource.command(
-                new Resource.Call(action, limit, Duration.ZERO, script.node()),
-                wrapper + "timeout -s KILL " + Math.max(1, limit.toSeconds()) + " ");
+                new Resource.Call(action, limit(resource, action, definition.stop()), Duration.ZERO, script.node()),
+                wrapper + "timeout -s KILL " + seconds + " ");
     }
 
     /**

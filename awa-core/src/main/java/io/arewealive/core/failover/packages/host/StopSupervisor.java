@@ -13,8 +13,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,10 @@ public final class StopSupervisor implements AutoCloseable {
     /** Tells the shell of an earlier start to hand over packages that it could not stop. */
     static final String SUCCESSOR_MARK = "next";
 
+    /** Ends the name of the file with the value of /proc/uptime, in hundredths of a second, until which a stop may continue. */
+    static final String EXTENSION = "extension";
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int HUNDREDTHS = 100;
 
     private final String secret = CrashNotifier.newSecret();
@@ -170,9 +176,66 @@ public final class StopSupervisor implements AutoCloseable {
      * @return the exit code of the stop command
      */
     public int stop(long token, Duration limit) throws IOException, InterruptedException {
+        return stop(token, limit, () -> {});
+    }
+
+    /** What the caller does about once a second while it waits for a stop. */
+    @FunctionalInterface
+    public interface Poll {
+        void run() throws InterruptedException;
+    }
+
+    /** Like {@link #stop(long, Duration)}, for a stop that may be {@linkplain #extendStop extended}. */
+    public int stop(long token, Duration limit, Poll poll) throws IOException, InterruptedException {
         var stopped = expect("stopped " + token);
         ask("stop", token + "", "");
-        return Integer.parseInt(await(stopped, limit.plus(ANSWER_TIMEOUT)));
+        long until = uptime() + limit.toMillis() / 10;
+        while (!isDoneWithin(stopped, POLL_INTERVAL)
+                && uptime() < Math.max(until, extendedUntil(token)) + ANSWER_TIMEOUT.toMillis() / 10) {
+            poll.run();
+        }
+        return Integer.parseInt(await(stopped, Duration.ZERO));
+    }
+
+    private static boolean isDoneWithin(CompletableFuture<String> answer, Duration time) throws InterruptedException {
+        try {
+            String unused = answer.get(time.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException | ExecutionException e) {
+            return answer.isDone();
+        }
+    }
+
+    /**
+     * Lets a stop in progress continue beyond its time limit. It is a file, because the stop command reads it, too. The clock is read first, so
+     * that a pause cannot add to the time.
+     *
+     * @param time returns the time from now; zero leaves the deadline as it is
+     */
+    public void extendStop(long token, Supplier<Duration> time) throws IOException {
+        long now = uptime();
+        Duration more = time.get();
+        if (!more.isZero()) { // in place and with a fixed length, so that no reader finds the file empty
+            Files.writeString(
+                    mark(token, EXTENSION),
+                    String.format(Locale.ROOT, "%18d%n", now + more.toMillis() / 10),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE);
+        }
+    }
+
+    /** Returns whether the extension of a stop still lasts. */
+    public boolean isExtended(long token) throws IOException {
+        return uptime() < extendedUntil(token);
+    }
+
+    private long extendedUntil(long token) {
+        try {
+            return Long.parseLong(
+                    Files.readString(mark(token, EXTENSION), US_ASCII).strip());
+        } catch (IOException | NumberFormatException e) {
+            return 0;
+        }
     }
 
     /** Returns how long ago this shell, or the one that it replaces, first found a registered package stopped. */

@@ -127,6 +127,11 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
+    /** Sets the deadline of a run once, unless the watchdog is not armed for it. See {@link #arm}. */
+    public synchronized void postpone(long run, Supplier<Duration> allowed) throws IOException {
+        boolean unused = runs.containsKey(run) && extend(run, allowed);
+    }
+
     /** Overwrites the deadline in place, which also works on a full disk. The clock is read first, so that a pause cannot extend it. */
     private boolean extend(long run, Supplier<Duration> allowed) throws IOException {
         long now = StopSupervisor.uptime();

@@ -71,6 +71,7 @@ public record PackageDefinition(
     /** The shortest {@link #stopAllowance}. */
     static final Duration ADDRESSES_REMOVED = Duration.ofMillis(150);
 
+    private static final Duration UNIT_STOP = Duration.ofSeconds(100);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /** Copies the lists. */
@@ -117,6 +118,11 @@ public record PackageDefinition(
      */
     public Duration stopAllowance() {
         return scripted ? stop.plus(SECOND) : ADDRESSES_REMOVED;
+    }
+
+    /** Returns whether a stop may become a {@link SlowStop}. A limit below the default for a unit was chosen by an operator. */
+    public boolean mayStopSlowly() {
+        return scripted && stop.compareTo(UNIT_STOP) >= 0;
     }
 
     /** Returns how long a move to another node should take at most. */

@@ -141,6 +141,19 @@ public final class PackageView {
         return presences().filter(each -> each.state() == State.KEPT).findFirst();
     }
 
+    /** Returns the presence of a holder that is still waiting for systemd to stop the package. */
+    public Optional<Presence> stoppingSlowly() {
+        return presences()
+                .filter(each -> each.run().slowStop().isPresent() && each.mayRun() && !each.isStray())
+                .filter(each -> status.quorum() && hasLease(each) && !isLost(each.node()))
+                .findFirst();
+    }
+
+    /** Returns whether no node is known to have an earlier version of the protocol. */
+    public boolean allNodesSupport(int protocol) {
+        return status.nodes().stream().allMatch(row -> row.protocol().orElse(protocol) >= protocol);
+    }
+
     public Optional<HeldLease> held() {
         return leadership.held();
     }

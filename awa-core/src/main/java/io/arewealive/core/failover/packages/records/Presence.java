@@ -81,6 +81,7 @@ public record Presence(
      * @param hasFence whether its control has a fence command, or its node a fence agent
      * @param stoppedDigest the digest of the secret by which the stop supervisor proves the stop; may be empty
      * @param failureDigest the digest of the secret by which the stop supervisor reports a failed stop; may be empty
+     * @param slowStop present once its stop may outlast its time limit
      */
     public record Run(
             long token,
@@ -88,8 +89,28 @@ public record Presence(
             boolean hasFence,
             HostGuard guard,
             String stoppedDigest,
-            String failureDigest) {
+            String failureDigest,
+            Optional<SlowStop> slowStop) {
         public static final Run NONE = new Run(0, false, false, HostGuard.NONE, "", "");
+
+        public Run(
+                long token,
+                boolean isFrozen,
+                boolean hasFence,
+                HostGuard guard,
+                String stoppedDigest,
+                String failureDigest) {
+            this(token, isFrozen, hasFence, guard, stoppedDigest, failureDigest, Optional.empty());
+        }
+
+        public Run with(SlowStop stop) {
+            return new Run(token, isFrozen, hasFence, guard, stoppedDigest, failureDigest, Optional.of(stop));
+        }
+
+        /** Returns whether nothing on its host ends the run in a known time. A watchdog ends even a slow stop. */
+        boolean isUnbounded() {
+            return isFrozen || (slowStop.isPresent() && !guard.byWatchdog());
+        }
 
         /** Returns a copy to which no report of a stop supervisor applies. */
         public Run unsupervised() {
@@ -98,7 +119,7 @@ public record Presence(
 
         /** Returns a copy for a run that continues without its server. */
         public Run kept() {
-            return new Run(token, true, hasFence, guard, "", "");
+            return new Run(token, true, hasFence, guard, "", "", slowStop);
         }
 
         /** Returns a copy for a run that is over. Its guard does not cover what is found on the node later. */
@@ -136,7 +157,7 @@ public record Presence(
     public boolean outlastsNode() {
         return isStray()
                 || state == State.KEPT
-                || (run.isFrozen() && (state == State.STARTED || state == State.CHECKING));
+                || (run.isUnbounded() && (state == State.STARTED || state == State.CHECKING));
     }
 
     /** Returns whether a fence agent has switched the host off, and the node has not reported since. Nothing else gives this state a defect. */

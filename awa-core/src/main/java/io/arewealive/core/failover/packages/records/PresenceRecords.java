@@ -28,7 +28,13 @@ public final class PresenceRecords {
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
-                    .putIfSet("frozen", presence.run().isFrozen())
+                    // An earlier version does not presume the stop of a frozen run either.
+                    .putIfSet("frozen", presence.run().isUnbounded())
+                    .putIfSet(
+                            "onlySlow",
+                            presence.run().isUnbounded() && !presence.run().isFrozen())
+                    .put("slowUnit", presence.run().slowStop().map(SlowStop::unit))
+                    .putTime("slowSince", presence.run().slowStop().map(SlowStop::since))
                     .putIfSet("fence", presence.run().hasFence())
                     .putIfSet("fenceAgent", presence.run().guard().byAgent())
                     .put("resetTime", presence.run().guard().resetTime())
@@ -48,12 +54,13 @@ public final class PresenceRecords {
                     fields.number("round"),
                     new Presence.Run(
                             fields.number("token"),
-                            fields.flag("frozen", false),
+                            fields.flag("frozen", false) && !fields.flag("onlySlow", false),
                             fields.flag("fence", false),
                             new HostGuard(
                                     fields.flag("fenceAgent", false), fields.duration("resetTime", Duration.ZERO)),
                             fields.text("stoppedDigest", ""),
-                            fields.text("failureDigest", "")),
+                            fields.text("failureDigest", ""),
+                            fields.findText("slowUnit").map(unit -> new SlowStop(unit, fields.time("slowSince")))),
                     fields.integer("failedFences"),
                     fields.findText("problem"),
                     fields.findText("defect")));

@@ -96,6 +96,9 @@ public final class CandidacyRules {
 
     private boolean haveFollowersStopped(PackageStep step, boolean hasRun) {
         String name = step.view().name();
+        if (closingNanos.isPresent() && step.placement().isFollowerStoppingSlowly(name)) {
+            closingNanos = OptionalLong.of(step.nanos());
+        }
         boolean isOverdue = closingNanos.isPresent()
                 && step.hasElapsed(
                         closingNanos.getAsLong(),

@@ -24,6 +24,12 @@ public interface LocalNode {
 
     Optional<Lease> lease();
 
+    /** Returns the time until the lease with this token may expire, also while its leadership is being handed over; zero if it may have. */
+    Duration leaseRemaining(long token);
+
+    /** Returns the unit that systemd is still stopping for the current run, unless an operator has set a limit for that. */
+    Optional<String> stoppingUnit();
+
     /** Returns whether the control on this node has a fence command. Every script counts as having one. */
     boolean hasFence();
 

@@ -25,6 +25,9 @@ public sealed interface PackageDecision {
     /** Logs a warning. */
     record Warn(String message) implements PackageDecision {}
 
+    /** Gives the {@link Stop} in progress its whole time limit again from now, if the lease still lasts. The watchdog waits as long. */
+    record ExtendStop() implements PackageDecision {}
+
     /** Ends the {@link Fence} that is in progress. */
     record CancelFence() implements PackageDecision {}
 

@@ -316,6 +316,12 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 .anyMatch(each -> packages.holder(each).isPresent());
     }
 
+    /** Returns whether a package that must stop before this one is still waiting for systemd, on any node. */
+    public boolean isFollowerStoppingSlowly(String name) {
+        return relations.allFollowers(name).stream()
+                .anyMatch(each -> packages.view(each).stoppingSlowly().isPresent());
+    }
+
     /** Returns whether a package that must stop before this one may run on this node, or has not been probed here yet. */
     boolean mayFollowerRunHere(String name) {
         return relations.allFollowers(name).stream()

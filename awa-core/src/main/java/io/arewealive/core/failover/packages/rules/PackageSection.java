@@ -7,6 +7,7 @@ import io.arewealive.core.failover.packages.records.PackageReport;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.ServiceAddress;
+import io.arewealive.core.failover.packages.records.SlowStop;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
@@ -68,7 +69,10 @@ public final class PackageSection {
                 reported.state() == PackageState.HALTED && (reported.token().isPresent() || awaited.isPresent());
         Optional<String> problem = awaited.filter(any -> isHalting || reported.state() == PackageState.STARTING)
                 .map(each -> "it is not known yet to be stopped on " + view.nameOf(each))
-                .or(reported::problem);
+                .or(reported::problem)
+                .or(() -> view.stoppingSlowly()
+                        .flatMap(each -> each.run().slowStop())
+                        .map(SlowStop::describe));
         return with(
                 reported,
                 isHalting ? PackageState.HALTING : reported.state(),

@@ -7,6 +7,7 @@ import io.arewealive.core.failover.packages.records.PackageReport;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.RestartLimit;
+import io.arewealive.core.failover.packages.records.SlowStop;
 import io.arewealive.core.failover.packages.rules.LocalNode.Lease;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Duration;
@@ -60,6 +61,9 @@ final class RunRules {
     /** When other nodes may consider the package stopped, unless the lease is renewed. */
     private long overdueNanos;
 
+    /** Present during the first attempt to stop a package that has not failed. */
+    private Optional<PlannedStop> plannedStop = Optional.empty();
+
     private Optional<CallResult> lastCheck = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private Optional<String> stopProblem = Optional.empty();
@@ -80,7 +84,12 @@ final class RunRules {
                         .ifPresentOrElse(lease -> start(step, lease), () -> phase = Phase.IDLE);
             case STARTING, RUNNING ->
                 lease(step).ifPresentOrElse(lease -> watch(step, lease), () -> stop(step, Optional.empty()));
-            case STOPPING -> callIfDue(step, PackageDecision.Stop::new);
+            case STOPPING -> {
+                callIfDue(step, PackageDecision.Stop::new);
+                plannedStop
+                        .flatMap(each -> each.findSlowStop(step, run.token()))
+                        .ifPresent(slow -> extendStop(step, slow));
+            }
             case DETACHING -> {}
         }
     }
@@ -210,13 +219,7 @@ final class RunRules {
             stop(step, Optional.empty());
             return;
         }
-        if (!lease.left().isZero()) {
-            overdueNanos = step.nanos()
-                    + lease.left()
-                            .plus(definition.stopAllowance())
-                            .plus(step.stopDelay())
-                            .toNanos();
-        }
+        postponeOverdue(step, lease.left());
         run = describe(
                 step, run.token(), run.failureDigest()); // the control or the stop supervisor may have been replaced
         lastCheck
@@ -230,6 +233,16 @@ final class RunRules {
                         check.problem()));
         if (!step.view().isInMaintenance()) {
             callIfDue(step, PackageDecision.Check::new);
+        }
+    }
+
+    private void postponeOverdue(PackageStep step, Duration remaining) {
+        if (!remaining.isZero()) {
+            overdueNanos = step.nanos()
+                    + remaining
+                            .plus(definition.stopAllowance())
+                            .plus(step.stopDelay())
+                            .toNanos();
         }
     }
 
@@ -252,9 +265,20 @@ final class RunRules {
     private void stop(PackageStep step, Optional<String> why) {
         phase = Phase.STOPPING;
         failure = why;
+        plannedStop = why.isEmpty() && definition.mayStopSlowly()
+                ? Optional.of(PlannedStop.begin(step, definition))
+                : Optional.empty();
         reports.addIfChanged(step, run, why.isEmpty() ? PackageState.HALTING : PackageState.FAILING, why);
         callAfter(step, Duration.ZERO);
         callIfDue(step, PackageDecision.Stop::new);
+    }
+
+    private void extendStop(PackageStep step, SlowStop slow) {
+        run = run.with(slow);
+        if (PlannedStop.isRecorded(step, run.token())) {
+            step.decide(new PackageDecision.ExtendStop());
+            postponeOverdue(step, step.local().leaseRemaining(run.token()));
+        }
     }
 
     private void callAfter(PackageStep step, Duration pause) {
@@ -295,6 +319,7 @@ final class RunRules {
 
     private void stopReturned(PackageStep step, CallResult result) {
         callAfter(step, RETRY_DELAY);
+        plannedStop = Optional.empty();
         stopProblem = result.problem();
         if (!result.isOk()) {
             run = describe(step, run.token(), run.failureDigest()); // a proof of an earlier supervisor is refuted

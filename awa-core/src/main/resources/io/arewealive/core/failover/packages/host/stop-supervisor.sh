@@ -28,7 +28,7 @@ left() { # TOKEN: prints the processes of a package, which have its mark or are 
   return 0
 }
 
-try_stop() { # TOKEN: runs the stop command, and kills it after its time limit
+try_stop() { # TOKEN: runs the stop command, and kills it after its time limit, or at the later time that the server has written to TOKEN.extension
   # This shell ignores signals, but its programs must not: the stop command may end its own helpers with TERM.
   # The command may contain passwords, so it is no argument.
   (trap - HUP INT TERM && AWA_PACKAGE_RUN=$here-$1 AWA_STOP=$stop exec setsid sh -c 'eval "unset AWA_STOP; $AWA_STOP"') </dev/null >>"$dir/$1.log" 2>&1 &
@@ -37,6 +37,7 @@ try_stop() { # TOKEN: runs the stop command, and kills it after its time limit
   last=$((now + limit * 100)) ended=''
   while kill -0 "$stopper" 2>/dev/null; do
     read_now
+    if [ "$now" -ge "$last" ] && read -r extension 2>/dev/null <"$dir/$1.extension"; then last=$extension; fi
     if [ "$now" -ge "$last" ]; then kill -KILL "-$stopper" 2>/dev/null && ended=1; fi
     sleep 0.02
   done

@@ -316,4 +316,31 @@ class ResourceControlIT {
         ResourceState state = control.status(programs.exec(), token, LIMIT);
         return state.getClass().getSimpleName();
     }
+
+    /** The limit of 1 s stands for the 100 s that a unit advises, and the first call of its stop does not return. */
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', 60, true",
+        "'', '', 0, false",
+        "op_stop_timeout=1, '', 60, false",
+        "'', stop_timeout=1, 60, false"
+    })
+    void only_a_unit_without_an_explicit_limit_gets_the_extension(
+            String parameter, String variable, int seconds, boolean isStopped) throws Exception {
+        use("resource_1 = systemd:web " + parameter + "\n" + variable);
+        control.advised().put(control.resources().get(0), Map.of(ResourceAction.STOP, Duration.ofSeconds(1)));
+        Path systemctl = Files.writeString(home.resolve("systemctl"), """
+                #!/bin/sh
+                case $* in
+                  *' stop '*) [ -e asked ] || { touch asked; sleep 60; }; touch stopped ;;
+                  show*) if [ -e stopped ]; then echo LoadState=loaded ActiveState=inactive; else echo ActiveState=deactivating; fi ;;
+                esac
+                """);
+        assertTrue(systemctl.toFile().setExecutable(true));
+        Files.writeString(run.file(StopSupervisor.EXTENSION), (StopSupervisor.uptime() + seconds * 100L) + "\n");
+        var shell = new ProcessBuilder("/bin/sh", "-c", control.stopLine(run)).directory(home.toFile());
+        shell.environment().put("PATH", home + ":" + System.getenv("PATH"));
+
+        assertEquals(isStopped, shell.start().waitFor() == 0);
+    }
 }

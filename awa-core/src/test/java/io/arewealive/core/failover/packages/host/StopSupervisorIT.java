@@ -341,4 +341,21 @@ class StopSupervisorIT {
                 .filter(line -> line.endsWith("sleep 97540"))
                 .toList();
     }
+
+    @Test
+    void an_extended_stop_outlasts_its_limit_until_the_extensions_end() throws Exception {
+        Path done = directory.resolve("done");
+        supervisor.register(
+                7,
+                Duration.ofSeconds(1),
+                STOP_FAILURE_SECRET,
+                "[ -n \"$AWA_LOOK\" ] && exit 1; sleep 2; touch " + done + "; sleep 97540");
+        supervisor.extendStop(7, () -> Duration.ofSeconds(5));
+
+        assertEquals(1, supervisor.stop(7, Duration.ofSeconds(1)));
+
+        assertTrue(Files.exists(done));
+        assertFalse(supervisor.isExtended(7));
+        assertEquals(List.of(), sleeping());
+    }
 }

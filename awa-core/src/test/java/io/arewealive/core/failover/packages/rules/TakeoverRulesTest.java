@@ -225,6 +225,16 @@ class TakeoverRulesTest {
         }
 
         @Override
+        public Duration leaseRemaining(long token) {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public Optional<String> stoppingUnit() {
+            return Optional.empty();
+        }
+
+        @Override
         public boolean hasFence() {
             return has("local-fence");
         }
