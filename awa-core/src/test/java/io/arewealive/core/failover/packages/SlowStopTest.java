@@ -153,4 +153,21 @@ class SlowStopTest {
         assertEquals(0, cluster.checks.overlaps());
         assertEquals(cluster.hosts.subList(1, 2), cluster.running());
     }
+
+    @Test
+    void a_failed_stop_no_longer_counts_once_the_watchdog_has_reset_its_host() {
+        cluster = new SimCluster(1, SimCluster.Fence.WATCHDOG);
+        cluster.hosts.get(0).unitStopSeconds = 400;
+        cluster.define(Map.of("preferred_owner", "n1 n2"));
+        cluster.run(20);
+        cluster.hosts.get(0).killServer();
+
+        cluster.run(30);
+        int alerts = cluster.alerts.size();
+        cluster.run(20);
+
+        assertEquals(cluster.hosts.subList(1, 2), cluster.running());
+        assertEquals(List.of(), cluster.criticalProblems());
+        assertEquals(alerts, cluster.alerts.size());
+    }
 }

@@ -199,7 +199,7 @@ final class TakeoverRules {
             if (step.isHolder()
                     && wait != null
                     && step.hasElapsed(wait.runSinceNanos(), delay.plus(guard.resetTime()))) {
-                return Optional.of(presume(step, presence.in(State.PRESUMED)));
+                return Optional.of(presume(step, presence));
             }
             return guard.byAgent() && canFence(step, presence)
                     ? fence(step, presence, fenceDelay(step, presence, delay))
@@ -229,7 +229,10 @@ final class TakeoverRules {
                 && view.presence(successor.id()).map(Presence::state).equals(Optional.of(State.STOPPED));
     }
 
-    private static Proposal presume(PackageStep step, Presence next) {
+    /** A failure that was recorded before the reset must not count again after it. One that arrives later shows that there was no reset. */
+    private static Proposal presume(PackageStep step, Presence silent) {
+        Presence.Run run = silent.state() == State.STOP_FAILED ? silent.run().unsupervised() : silent.run();
+        var next = new Presence(silent.host(), State.PRESUMED, silent.round(), run);
         List<ClusterEventDraft> events =
                 next.run().guard().byWatchdog() ? List.of(new PresenceEvents(step.view(), next).reset()) : List.of();
         return new Proposal(new Change(List.of(), events).and(step.writes().presence(next)));
