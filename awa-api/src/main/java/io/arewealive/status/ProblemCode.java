@@ -208,7 +208,9 @@ public enum ProblemCode {
     /** A service has failed recently, and runs again after an automatic restart. */
     SERVICE_RESTARTED,
     /** A scheduled check names nodes or a service that do not exist, so it does not run or repair. */
-    CHECK_UNMATCHED;
+    CHECK_UNMATCHED,
+    /** A package has not moved or changed yet as an operator has requested. */
+    PACKAGE_CHANGE_PENDING;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

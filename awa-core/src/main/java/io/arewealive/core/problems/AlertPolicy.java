@@ -95,7 +95,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
             case PACKAGE_FILES_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.PACKAGE, Topic.NONE);
             case HOOK_NOT_RUNNING, LOCK_ORPHANED, CHECK_UNMATCHED ->
                 new AlertPolicy(Source.CLUSTER, Hold.QUIET_DEPLOYMENT, Mute.NEVER, Topic.NONE);
-            case MAINTENANCE, JOB_PAUSED, PACKAGE_NODE_LOST, PACKAGE_BOUND ->
+            case MAINTENANCE, JOB_PAUSED, PACKAGE_NODE_LOST, PACKAGE_BOUND, PACKAGE_CHANGE_PENDING ->
                 new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NEVER, Topic.NONE);
             case NODE_SUSPECT,
                     NODE_LEFT,

@@ -2,12 +2,21 @@ package io.arewealive.core.failover.packages;
 
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.SlowStop;
+import io.arewealive.core.failover.packages.rules.Destinations;
+import io.arewealive.core.failover.packages.rules.PackageRelations;
+import io.arewealive.core.failover.packages.rules.PackageRules;
+import io.arewealive.core.failover.packages.rules.PackagesSnapshot;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.internal.SubjectKind;
+import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,8 +26,8 @@ final class OperationProblems {
 
     private OperationProblems() {}
 
-    static Stream<Problem> of(PackageView view) {
-        return Stream.of(slowStop(view)).flatMap(Optional::stream);
+    static Stream<Problem> of(PackageView view, Wording wording) {
+        return Stream.of(slowStop(view), notDrained(view, wording)).flatMap(Optional::stream);
     }
 
     private static Optional<Problem> slowStop(PackageView view) {
@@ -36,5 +45,50 @@ final class OperationProblems {
                             ? "wait"
                             : "to end it by force, run on " + node + ": systemctl kill -s KILL '" + stop.unit() + "'");
         });
+    }
+
+    private static Optional<Problem> notDrained(PackageView view, Wording wording) {
+        NodeStatus holder = view.held()
+                .flatMap(held -> view.row(held.holder().node()))
+                .filter(row -> row.maintenance()
+                        .filter(window -> !window.wholeCluster())
+                        .isPresent())
+                .orElse(null);
+        if (holder == null || !isActive(view) || view.isLost(holder.id())) {
+            return Optional.empty();
+        }
+        Destinations destinations = destinations(view);
+        if (destinations.exist() || destinations.group().indexOf(view.name()) != 0) {
+            return Optional.empty();
+        }
+        List<String> failed = destinations.failed().stream()
+                .filter(node -> !node.equals(holder.name()))
+                .toList();
+        return Optional.of(pending(
+                view,
+                Severity.WARNING,
+                holder.name() + " is not drained: the package stays there, because "
+                        + (failed.isEmpty()
+                                ? "no other node can run it"
+                                : "its last start has failed on " + String.join(", ", failed)),
+                failed.isEmpty()
+                        ? "to see which nodes can run it: " + wording.name(Remedies.explainPackage(view.name()))
+                        : "remove the cause there, and then: "
+                                + wording.name(Remedies.movePackage(view.name(), failed.get(0)))));
+    }
+
+    private static boolean isActive(PackageView view) {
+        return view.status().quorum() && view.allowsTakeover();
+    }
+
+    private static Destinations destinations(PackageView view) {
+        PackagesSnapshot packages = PackagesSnapshot.read(view.records(), view.status(), Map.of(), view.now());
+        return new PackageRules(packages, new PackageRelations(packages.definitions()), any -> true)
+                .destinations(view.name());
+    }
+
+    private static Problem pending(PackageView view, Severity severity, String message, String remedy) {
+        return new Problem(
+                ProblemCode.PACKAGE_CHANGE_PENDING, severity, SubjectKind.PACKAGE.of(view.name()), message, remedy);
     }
 }

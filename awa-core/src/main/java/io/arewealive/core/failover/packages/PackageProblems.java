@@ -53,7 +53,10 @@ public final class PackageProblems {
                                             overruled(view),
                                             stoppedInMaintenance(view, wording))
                                     .flatMap(Optional::stream),
-                            Stream.of(unusableElsewhere(view), HostProblems.of(view), OperationProblems.of(view))
+                            Stream.of(
+                                            unusableElsewhere(view),
+                                            HostProblems.of(view),
+                                            OperationProblems.of(view, wording))
                                     .flatMap(all -> all));
                 })
                 .toList();

@@ -67,18 +67,6 @@ class FailingStartTest {
     }
 
     @Test
-    void handoverThatNoNodeAcceptsIsAnAlarm() {
-        cluster.hosts.subList(0, 2).forEach(host -> host.behaviors.put(SimHost.Word.START, SimHost.Behavior.FAIL));
-        cluster.define(Map.of("preferred_owner", "n1 n2 n3"));
-        cluster.run(30);
-        assertEquals(List.of(cluster.hosts.get(2)), cluster.running());
-
-        cluster.hosts.get(2).isInMaintenance = true;
-        cluster.run(10);
-        assertNotEquals(List.of(), cluster.alarms(), cluster.shown()::toString);
-    }
-
-    @Test
     void plannedMoveIsSilentAtEveryMoment() {
         cluster.define(Map.of("start_timeout", "20", "preferred_owner", "n1"));
         cluster.run(30);

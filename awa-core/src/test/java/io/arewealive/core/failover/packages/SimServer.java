@@ -157,7 +157,12 @@ class SimServer implements LocalNode {
         Map<NodeId, ObservedNode> nodes = new TreeMap<>();
         status.nodes()
                 .forEach(row -> nodes.put(
-                        row.id(), new ObservedNode(row.name(), row.state() == NodeState.ONLINE, false, false)));
+                        row.id(),
+                        new ObservedNode(
+                                row.name(),
+                                row.state() == NodeState.ONLINE,
+                                false,
+                                row.maintenance().isPresent())));
         var snapshot = new ClusterSnapshot(
                 host.id, host.name, true, LeadershipStates.of(known).leaderships(), nodes, status.quorum());
         for (Decision decision : leaderships.decide(snapshot, cluster.now, cluster.wall())) {

@@ -6,8 +6,9 @@ package io.arewealive.core.failover.packages.records;
  * @param resources the agents in its file, in their order; empty if unknown. Parameters are omitted: they may be secret, or differ on purpose
  * @param link the state of the network interfaces for the addresses
  * @param canKeep whether its version knows {@link Presence.State#KEPT}
+ * @param history what its current process has found out
  */
-public record HostFacts(String resources, Link link, boolean canKeep) {
+public record HostFacts(String resources, Link link, boolean canKeep, History history) {
     /** The facts of a node that has reported none, such as one of an earlier version. */
     public static final HostFacts UNKNOWN = new HostFacts("", Link.UNKNOWN, false);
 
@@ -16,5 +17,22 @@ public record HostFacts(String resources, Link link, boolean canKeep) {
         UNKNOWN,
         UP,
         DOWN
+    }
+
+    /**
+     * What follows from earlier calls on a node.
+     *
+     * @param hasFailedStart whether its last start has failed
+     */
+    public record History(boolean hasFailedStart) {
+        public static final History NONE = new History(false);
+    }
+
+    public HostFacts(String resources, Link link, boolean canKeep) {
+        this(resources, link, canKeep, History.NONE);
+    }
+
+    public HostFacts with(History other) {
+        return new HostFacts(resources, link, canKeep, other);
     }
 }

@@ -25,6 +25,7 @@ public final class PresenceRecords {
                     .putIfSet("linkUp", presence.host().facts().link() == HostFacts.Link.UP)
                     .putIfSet("linkDown", presence.host().facts().link() == HostFacts.Link.DOWN)
                     .putIfSet("canKeep", presence.host().facts().canKeep())
+                    .putIfSet("startFailed", presence.host().facts().history().hasFailedStart())
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
@@ -49,7 +50,11 @@ public final class PresenceRecords {
                             fields.text("name"),
                             fields.text("host"),
                             fields.number("incarnation"),
-                            new HostFacts(fields.text("resources", ""), link(fields), fields.flag("canKeep", false))),
+                            new HostFacts(
+                                    fields.text("resources", ""),
+                                    link(fields),
+                                    fields.flag("canKeep", false),
+                                    history(fields))),
                     fields.word("state", State.class),
                     fields.number("round"),
                     new Presence.Run(
@@ -68,6 +73,10 @@ public final class PresenceRecords {
     private static final Pattern NODE_ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private PresenceRecords() {}
+
+    private static HostFacts.History history(RecordFields fields) {
+        return new HostFacts.History(fields.flag("startFailed", false));
+    }
 
     private static HostFacts.Link link(RecordFields fields) {
         if (fields.flag("linkDown", false)) {

@@ -20,6 +20,7 @@ public final class CandidacyRules {
     /** When the pause after a failure on this node began, and the revision of the desired state then. */
     private record Failure(long nanos, long desiredRevision) {}
 
+    private final MaintenanceMove maintenanceMove = new MaintenanceMove();
     private Optional<Failure> failure = Optional.empty();
     private Optional<PendingMove> move = Optional.empty();
     private OptionalLong wantedNanos = OptionalLong.empty();
@@ -41,12 +42,13 @@ public final class CandidacyRules {
         if (step.local().isClosing() && closingNanos.isEmpty()) {
             closingNanos = OptionalLong.of(step.nanos());
         }
+        maintenanceMove.observe(step, hasRun);
         Optional<LeadershipOptions> options = isFit
                         && view.isDefined()
                         && closingNanos.isEmpty()
                         && !isBlockedOnEarlierVersion(step)
                         && (hasRun || !isMovedHereTooSoon(step))
-                ? step.placement().options(view.name())
+                ? step.placement().options(view.name(), maintenanceMove.mayReturn())
                 : Optional.empty();
         Optional<PackageDecision.Enter> entered = step.local().candidacy();
         if (entered.isEmpty()) {
@@ -127,6 +129,11 @@ public final class CandidacyRules {
                 resign(step, wanted.get().rest());
             }
         }
+    }
+
+    /** A package that has failed here is not moving away for the maintenance, and does not return. */
+    void runFailed() {
+        maintenanceMove.end();
     }
 
     void resign(PackageStep step, Duration pause) {

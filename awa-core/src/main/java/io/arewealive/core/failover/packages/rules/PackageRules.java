@@ -30,7 +30,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     private static final int MOVED_PRIORITY = 2_000;
 
     private static final int GROUP_PRIORITY = 1_500;
-    private static final int NO_LINK_PRIORITY = -1;
+    private static final int FAILED_START_PRIORITY = -1;
+    private static final int NO_LINK_PRIORITY = -2;
     private static final Duration FAILBACK_DELAY = Duration.ofSeconds(10);
 
     /** The links of all nodes do not fail or return at the same moment, even if their switch does. */
@@ -42,6 +43,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     /** How long a node does not claim a package that has failed there. */
     static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
 
+    /** How long a package must run for its start to count as a success. */
+    static final Duration PROBATION = Duration.ofMinutes(1);
+
     /**
      * A reason to move a package to another node, although this one can run it.
      *
@@ -51,8 +55,12 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
      */
     record Move(String reason, Duration steady, Duration rest) {}
 
-    /** Returns the options for the election; empty if this node should not participate. */
-    Optional<LeadershipOptions> options(String name) {
+    /**
+     * Returns the options for the election; empty if this node should not participate.
+     *
+     * @param mayReturn see {@link MaintenanceMove}
+     */
+    Optional<LeadershipOptions> options(String name, boolean mayReturn) {
         PackageView view = packages.view(name);
         Optional<NodeId> keeper = view.kept().map(Presence::node).filter(node -> !view.isLost(node));
         if (keeper.isPresent()) { // it needs the lease to adopt the package, even if it then has to stop it
@@ -67,7 +75,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return desiredState(name).run()
                         && isAllowed(name)
                         && canStartOrContinue(name)
-                        && !isKeptAwayByMaintenance(name)
+                        && !isKeptAwayByMaintenance(name, mayReturn)
+                        && !yieldsToReturningNode(name)
                         && havePredecessorsStarted(name)
                         && isPlacedHere(name)
                 ? Optional.of(
@@ -126,11 +135,34 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
 
     /**
      * Returns whether maintenance of this node keeps the package away. In maintenance mode a node starts no packages and hands over the
-     * running ones, except those that no other node can run.
+     * running ones, except those that no other node can run. It takes one back that has failed on all of them.
      */
-    private boolean isKeptAwayByMaintenance(String name) {
-        return packages.isNode(packages.self(), PackagesSnapshot::isInMaintenance)
-                && (!isHere(name) || (hasReadyNode(name) && !isPinned(name)));
+    private boolean isKeptAwayByMaintenance(String name, boolean mayReturn) {
+        if (!packages.isNode(packages.self(), PackagesSnapshot::isInMaintenance)) {
+            return false;
+        }
+        Destinations destinations = destinations(name);
+        if (isHere(name)) { // the rest of a group follows its first package
+            return group(name).get(0).equals(name) && destinations.exist() && !isPinned(name);
+        }
+        return !mayReturn || destinations.exist() || destinations.failed().isEmpty();
+    }
+
+    /** A node in maintenance comes last in the election, so nodes whose starts fail slowly would otherwise take turns for ever. */
+    private boolean yieldsToReturningNode(String name) {
+        Destinations destinations = destinations(name);
+        return destinations.hasFailedOn(packages.self())
+                && destinations.hasReturningNode()
+                && !isHere(name)
+                && !isBoundTo(name, packages.self());
+    }
+
+    private boolean isBoundTo(String name, String node) {
+        return desiredState(name).move().filter(node::equals).isPresent();
+    }
+
+    public Destinations destinations(String name) {
+        return new Destinations(packages, group(name));
     }
 
     /** Returns whether the package, or another one of its group on this node, is in maintenance and so does not move. */
@@ -231,12 +263,12 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     private boolean lacksLink(String name, String node) {
-        return group(name).stream().anyMatch(each -> packages.reportsLink(each, node, HostFacts.Link.DOWN));
+        return destinations(name).lacksLink(node);
     }
 
     /** A package that must run together with this one has failed here, and another node may be able to run both. */
     private Optional<Move> failedBeside(String name) {
-        return hasReadyNode(name)
+        return hasReadyNode(name) || destinations(name).hasReturningNode()
                 ? group(name).stream()
                         .skip(1)
                         .filter(this::hasFailedHere)
@@ -265,7 +297,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     private Optional<Move> better(String name) {
-        int own = priority(name, packages.self());
+        int own = Math.max(
+                priority(name, packages.self()), plan(name).priorityOf(packages.self())); // its own start may succeed
         return plan(name).failback()
                 ? packages.status().nodes().stream()
                         .filter(node -> priority(name, node.name()) > own && isReadyFor(name, node.name()))
@@ -283,8 +316,11 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     private int priority(String name, String node) {
-        if (desiredState(name).move().filter(node::equals).isPresent()) {
+        if (isBoundTo(name, node)) {
             return MOVED_PRIORITY;
+        }
+        if (destinations(name).hasFailedOn(node)) {
+            return FAILED_START_PRIORITY;
         }
         return joinsGroupOn(name, node) ? GROUP_PRIORITY : plan(name).priorityOf(node);
     }

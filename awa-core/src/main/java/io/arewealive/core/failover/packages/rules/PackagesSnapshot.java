@@ -115,6 +115,10 @@ public record PackagesSnapshot(
         return reports(name, node, each -> each.host().facts().link() == link);
     }
 
+    boolean reportsFailedStart(String name, String node) {
+        return reports(name, node, each -> each.host().facts().history().hasFailedStart());
+    }
+
     boolean reportsDefect(String name, String node) {
         return reports(name, node, each -> each.defect().isPresent());
     }

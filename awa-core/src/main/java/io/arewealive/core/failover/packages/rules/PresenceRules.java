@@ -1,5 +1,7 @@
 package io.arewealive.core.failover.packages.rules;
 
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.Presence.State;
@@ -63,6 +65,12 @@ final class PresenceRules {
         return Optional.of(new Proposal(change));
     }
 
+    private HostFacts facts(PackageStep step) {
+        return step.view().allNodesSupport(Protocol.PLANNED_OPERATIONS)
+                ? step.local().facts().with(new HostFacts.History(runs.hasFailedStart()))
+                : step.local().facts();
+    }
+
     private static Presence stored(PackageStep step) {
         return step.view()
                 .own()
@@ -82,10 +90,7 @@ final class PresenceRules {
         }
         if (step.view().isCurrent(run.token())) {
             return new Presence(
-                    step.self().with(step.local().facts()),
-                    runs.state(),
-                    step.view().round(),
-                    run);
+                    step.self().with(facts(step)), runs.state(), step.view().round(), run);
         }
         return stored.state() == State.STARTED || stored.state() == State.CHECKING || !isStillRunning(step)
                 ? checking(step, stored)
@@ -142,11 +147,11 @@ final class PresenceRules {
         Optional<String> defect = step.local().defect().or(probes::inability);
         boolean isNeeded = stored.state() != State.STOPPED
                 || !stored.defect().equals(defect)
-                || !stored.host().facts().equals(step.local().facts())
+                || !stored.host().facts().equals(facts(step))
                 || (step.view().definition().scripted() && probes.round() != PackageView.NO_ROUND);
         return isNeeded && !probes.isCalling()
                 ? new Presence(
-                                step.self().with(step.local().facts()),
+                                step.self().with(facts(step)),
                                 State.STOPPED,
                                 probes.round(),
                                 stored.run().unsupervised())

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages.rules;
 import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.HostGuard;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
+import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PackageReport;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
@@ -64,6 +65,10 @@ final class RunRules {
     /** Present during the first attempt to stop a package that has not failed. */
     private Optional<PlannedStop> plannedStop = Optional.empty();
 
+    /** The revision of the definition with which the last start has failed; empty once a check has succeeded. */
+    private OptionalLong failedDefinition = OptionalLong.empty();
+
+    private long runningNanos;
     private Optional<CallResult> lastCheck = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private Optional<String> stopProblem = Optional.empty();
@@ -75,6 +80,9 @@ final class RunRules {
     }
 
     void decide(PackageStep step) {
+        if (!step.view().desired().run() || !failedDefinition.equals(definitionRevision(step))) {
+            failedDefinition = OptionalLong.empty(); // an operator may have repaired it
+        }
         switch (phase) {
             case IDLE ->
                 candidacy.lease(step).filter(lease -> mayStart(step, lease)).ifPresent(lease -> announce(step, lease));
@@ -92,6 +100,12 @@ final class RunRules {
             }
             case DETACHING -> {}
         }
+    }
+
+    private static OptionalLong definitionRevision(PackageStep step) {
+        return OptionalLong.of(step.view()
+                .records()
+                .revision(PackageRecords.DEFINITIONS, step.view().name()));
     }
 
     /** Leaves the package running if the server closes, once that is recorded. Returns whether the stop must wait for that. */
@@ -263,6 +277,11 @@ final class RunRules {
     }
 
     private void stop(PackageStep step, Optional<String> why) {
+        // Many programs end soon after a start that has succeeded, for example because they cannot read their
+        // configuration.
+        if (why.isPresent() && (phase == Phase.STARTING || !step.hasElapsed(runningNanos, PackageRules.PROBATION))) {
+            failedDefinition = definitionRevision(step);
+        }
         phase = Phase.STOPPING;
         failure = why;
         plannedStop = why.isEmpty() && definition.mayStopSlowly()
@@ -307,12 +326,14 @@ final class RunRules {
             stop(step, lease(step).filter(lease -> !lease.left().isZero()).flatMap(any -> result.problem()));
         } else if (phase == Phase.STARTING) {
             phase = Phase.RUNNING;
+            runningNanos = step.nanos();
             isKept = false;
             lastCheck = Optional.of(result).filter(any -> step.view().isInMaintenance()); // no check follows then
 
             callAfter(step, Duration.ZERO);
         } else {
             lastCheck = Optional.of(result);
+            failedDefinition = OptionalLong.empty();
             callAfter(step, definition.pace());
         }
     }
@@ -337,6 +358,9 @@ final class RunRules {
         boolean isRestart = failure.isPresent()
                 && restarts.isLeft(Duration.ofNanos(step.nanos() - startedNanos))
                 && attempt++ < PackageDecision.Start.LAST_ATTEMPT;
+        if (failure.isPresent()) {
+            candidacy.runFailed();
+        }
         if (!isRestart && lease(step).isPresent()) {
             candidacy.resign(step, failure.isPresent() ? PackageRules.FAILURE_PAUSE : SHORT_DELAY);
         }
@@ -362,6 +386,11 @@ final class RunRules {
         return hasStarted()
                 && step.nanos() - overdueNanos > 0
                 && step.local().stoppedNanos().orElse(step.nanos()) - overdueNanos > 0;
+    }
+
+    /** Returns whether the last start on this node has failed, or the package has soon after it. */
+    boolean hasFailedStart() {
+        return failedDefinition.isPresent();
     }
 
     /** Returns why the last stop has failed. */
