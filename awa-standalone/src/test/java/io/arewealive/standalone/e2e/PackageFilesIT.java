@@ -144,23 +144,26 @@ class PackageFilesIT {
     }
 
     @Test
-    void renameWarnsOfThePackagesThatAreRestrictedToTheFormerName() throws IOException {
+    void packageThatIsRestrictedToANodeFollowsItsRename() throws IOException {
         try (Boxes servers = Boxes.of(home, 1, PackageFilesIT::configure)) {
             Box server = servers.box(1);
             assertEquals(
                     0,
                     server.awa("package", "address", "vip", "192.0.2.1", "--nodes", "db-1")
                             .code());
-            assertEquals(
-                    0, server.awa("package", "address", "free", "192.0.2.2").code());
             await().atMost(Box.LONGEST)
-                    .until(() -> server.awa("package", "status").out().contains("free"));
+                    .until(() -> server.awa("kv", "get", "awa/package/vip/nodes")
+                            .out()
+                            .contains("db-1"));
 
             Box.Result renamed = server.awa("node", "update", "db-1", "--name", "web-1");
 
             assertEquals(0, renamed.code(), renamed::toString);
-            assertTrue(renamed.err().contains("package vip does not run on web-1"), renamed::toString);
-            assertFalse(renamed.err().contains("free"), renamed::toString);
+            assertFalse(renamed.err().contains("package vip"), renamed::toString);
+            await().atMost(Box.LONGEST)
+                    .until(() -> server.awa("kv", "get", "awa/package/vip/plan")
+                            .out()
+                            .contains("\"nodes\":[\"web-1\"]"));
         }
     }
 

@@ -73,7 +73,7 @@ public final class Protocol {
     /** From this version on, a check can be limited to some nodes, and can name the service that it repairs. */
     public static final int TARGETED_CHECKS = 18;
 
-    /** From this version on, a node knows the record of a slow stop of a package, and reports its failed starts. */
+    /** From this version on, a node knows the slow stops and failed starts of packages, and the ids of the nodes that they list. */
     public static final int PLANNED_OPERATIONS = 18;
 
     /** The version of this software. */

@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
+import io.arewealive.core.failover.packages.records.ListedNodes;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PackageVariables;
@@ -174,7 +175,8 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                 PackageRecords.DEFINITIONS,
                 PackageRecords.DESIRED_STATES,
                 PackageRecords.REPORTS,
-                Resumption.RECORDS)) {
+                Resumption.RECORDS,
+                ListedNodes.RECORDS)) {
             if (records.revision(type, name) != 0) {
                 writes.add(new KvWrite.Unset(type.key(name)));
             }

@@ -3,6 +3,7 @@ package io.arewealive.standalone.command.failover;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
@@ -68,8 +69,12 @@ public final class KnownPackages {
         return outcome;
     }
 
-    /** Warns of the packages that are restricted to some nodes, and do not allow this one under its new name. */
+    /** Warns of the packages that are restricted to some nodes, and do not allow this one under its new name. Only earlier versions do that. */
     public static void warnOfRename(Shell shell, Server server, String former, String name) {
+        if (server.status().nodes().stream()
+                .allMatch(row -> row.protocol().orElse(Protocol.VERSION) >= Protocol.PLANNED_OPERATIONS)) {
+            return;
+        }
         definitions(server).forEach((each, definition) -> {
             if (definition.nodes().contains(former) && !definition.nodes().contains(name)) {
                 shell.say("warning: package " + each + " does not run on " + name

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The state that operators want for a package.
@@ -66,6 +67,14 @@ public record DesiredPackageState(
     /** Returns a copy with a maintenance window in which the package outlasts a restart of its server. */
     public DesiredPackageState keptRunning(ResourceMaintenance window) {
         return new DesiredPackageState(run, move, ban, Optional.of(window), true);
+    }
+
+    /** Returns a copy with other names for the nodes that it lists. */
+    public DesiredPackageState renamed(UnaryOperator<String> names) {
+        Map<String, Instant> all = new TreeMap<>();
+        ban.forEach(
+                (node, until) -> all.merge(names.apply(node), until, (one, other) -> one.isAfter(other) ? one : other));
+        return new DesiredPackageState(run, move.map(names), all, rest, keepsRunning);
     }
 
     private Map<String, Instant> without(String node) {

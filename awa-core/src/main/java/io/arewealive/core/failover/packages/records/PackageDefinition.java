@@ -4,6 +4,7 @@ import io.arewealive.core.base.values.IpPrefix;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The definition of a package, which applies to all nodes.
@@ -128,6 +129,28 @@ public record PackageDefinition(
     /** Returns how long a move to another node should take at most. */
     public Duration longestMove() {
         return stopAllowance().plus(start);
+    }
+
+    /** Returns a copy with other names for the nodes that it lists. */
+    public PackageDefinition renamed(UnaryOperator<String> names) {
+        return new PackageDefinition(
+                start,
+                stop,
+                status,
+                pace,
+                prefer.stream().map(names).toList(),
+                failback,
+                restarts,
+                addresses,
+                scripted,
+                nodes.stream().map(names).toList(),
+                constraints,
+                freezes,
+                fences,
+                watchdog,
+                agentsFirst,
+                ignoresLink,
+                ping);
     }
 
     /** Returns the priority of a node in the election. */

@@ -2,6 +2,8 @@ package io.arewealive.core.failover.packages.rules;
 
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.failover.packages.records.ListedNodes;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.rules.PackageStep.Proposal;
@@ -97,7 +99,7 @@ public final class PackageMachine {
                 ? reports.propose(step).or(() -> view.isDefined() ? presence.propose(step) : Optional.empty())
                 : Optional.empty();
         Optional<Proposal> next = own.or(() -> view.status().quorum() && view.isDefined()
-                ? resumption.propose(step).or(() -> takeover.propose(step))
+                ? resumption.propose(step).or(() -> takeover.propose(step)).or(() -> followRenames(step))
                 : Optional.empty());
         next.ifPresentOrElse(proposal -> write(step, proposal), () -> refusal = Optional.empty());
         isSettled = !hasRun()
@@ -106,6 +108,18 @@ public final class PackageMachine {
         isWaiting =
                 next.isPresent() || (local.lease().isPresent() && !(runs.hasStarted() && step.isStoppedElsewhere()));
         return step.decisions();
+    }
+
+    /** Only the holder writes while it can, because nodes learn of a rename at different moments. */
+    private static Optional<Proposal> followRenames(PackageStep step) {
+        PackageView view = step.view();
+        boolean isWriter = step.isHolder()
+                || view.held()
+                        .filter(held -> !view.isLost(held.holder().node()))
+                        .isEmpty();
+        return isWriter && view.allNodesSupport(Protocol.PLANNED_OPERATIONS)
+                ? ListedNodes.update(view).map(Proposal::new)
+                : Optional.empty();
     }
 
     private boolean isFit(PackageStep step) {

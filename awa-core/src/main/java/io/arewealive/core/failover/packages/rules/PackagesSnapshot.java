@@ -5,6 +5,7 @@ import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.HostFacts;
+import io.arewealive.core.failover.packages.records.ListedNodes;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PackageView;
@@ -24,12 +25,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The state of all packages at one moment, as known to this node.
  *
  * @param records the records from which it was read
- * @param definitions the definitions, by the name of the package
+ * @param definitions the definitions, by the name of the package. They and the desired states have the current names of the nodes
  * @param desiredStates what operators want of each package, with the revision of the record
  * @param packages the status of each package
  * @param status the status of the nodes
@@ -54,12 +56,16 @@ public record PackagesSnapshot(
             RecordSnapshot records, ClusterStatus status, Map<NodeId, Long> reporters, Instant wall) {
         SortedMap<String, PackageDefinition> definitions = PackageRecords.definitions(records);
         Map<String, DesiredPackage> desiredStates = new TreeMap<>();
-        definitions
-                .keySet()
-                .forEach(name -> records.find(PackageRecords.DESIRED_STATES, name)
-                        .ifPresent(desired -> desiredStates.put(
-                                name,
-                                new DesiredPackage(desired, records.revision(PackageRecords.DESIRED_STATES, name)))));
+        for (var entry : definitions.entrySet()) {
+            String name = entry.getKey();
+            UnaryOperator<String> names = ListedNodes.of(name, records).currentNames(status);
+            entry.setValue(entry.getValue().renamed(names));
+            records.find(PackageRecords.DESIRED_STATES, name)
+                    .ifPresent(desired -> desiredStates.put(
+                            name,
+                            new DesiredPackage(
+                                    desired.renamed(names), records.revision(PackageRecords.DESIRED_STATES, name))));
+        }
         Map<String, PackageStatus> packages = new TreeMap<>();
         PackageSection.read(records, LeadershipView.of(records, true).leaderships()).stream()
                 .filter(each -> definitions.containsKey(each.name()))
@@ -73,7 +79,11 @@ public record PackagesSnapshot(
 
     /** Returns the name of this node. */
     String self() {
-        return status.viewer();
+        return status.nodes().stream()
+                .filter(row -> row.id().equals(status.viewerId()))
+                .map(NodeStatus::name)
+                .findFirst()
+                .orElse(status.viewer());
     }
 
     /** Returns the names of the candidates. */

@@ -1,6 +1,9 @@
 package io.arewealive.core.failover.packages.records;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Definitions for tests. */
 public final class Definitions {
@@ -14,5 +17,27 @@ public final class Definitions {
                 String.join(",", how.together()),
                 "apart",
                 String.join(",", how.apart())));
+    }
+
+    public static PackageDefinition restrictedTo(List<String> nodes) {
+        Duration limit = Duration.ofSeconds(3);
+        return new PackageDefinition(
+                limit,
+                limit,
+                limit,
+                limit,
+                nodes,
+                false,
+                RestartLimit.NONE,
+                List.of(),
+                true,
+                nodes,
+                PlacementConstraints.NONE,
+                false,
+                false,
+                false,
+                false,
+                false,
+                Optional.empty());
     }
 }
