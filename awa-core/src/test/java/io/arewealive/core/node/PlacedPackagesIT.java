@@ -11,6 +11,7 @@ import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PlacementConstraints;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
+import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.kv.KvValue;
@@ -18,9 +19,12 @@ import io.arewealive.status.Section;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +44,8 @@ class PlacedPackagesIT {
             d=$(dirname "$0")/..
             mark=$d/$AWA_PACKAGE.$AWA_NODE
             case $1 in
-             start) echo "start $AWA_PACKAGE $AWA_NODE" >>"$d/calls"; while [ -e "$d/gate" ]; do sleep 0.05; done; touch "$mark" ;;
+             start) echo "start $AWA_PACKAGE $AWA_NODE" >>"$d/calls"; while [ -e "$d/gate" ]; do sleep 0.05; done
+               [ ! -e "$d/broken.$AWA_PACKAGE.$AWA_NODE" ] && touch "$mark" ;;
              stop) ! grep " $AWA_PACKAGE $AWA_NODE$" "$d/calls" | tail -1 | grep -q start || echo "stop $AWA_PACKAGE $AWA_NODE" >>"$d/calls"; rm -f "$mark" ;;
              status) [ -e "$mark" ] ;;
             esac
@@ -203,6 +208,62 @@ class PlacedPackagesIT {
             assertTrue(db == null || !db.equals(running.get("backup")), calls::toString);
         }
         assertTrue(calls.stream().filter(call -> call.startsWith("start web")).count() > 1, calls::toString);
+    }
+
+    @Test
+    @Tag("R20")
+    void newPredecessorAppliesFromItsOwnStart() throws Exception {
+        try (var cluster = cluster()) {
+            cluster.startAll(18_370, "a", "b", "c");
+            Awa a = cluster.node("a");
+            define(a, "web", PlacementConstraints.NONE);
+            awaiting().until(() -> nodes(a).containsKey("web"));
+
+            define(a, "db", new PlacementConstraints(List.of("web"), List.of(), List.of()));
+            awaiting().until(() -> nodes(a).size() == 2);
+            assertEquals(List.of("start web", "start db"), actions());
+
+            awaiting().until(() -> a.packages().change(PackageChange.stop("db")).isDone());
+            awaiting().until(this::actions, List.of("start web", "start db", "stop web", "stop db")::equals);
+        }
+    }
+
+    @Test
+    @Tag("R20")
+    void groupReturnsToItsNodeInMaintenanceIfOneOfItFailsEverywhereElse() throws Exception {
+        try (var cluster = cluster()) {
+            cluster.startAll(18_370, "a", "b", "c");
+            Awa a = cluster.node("a");
+            define(a, "db", new PlacementConstraints(List.of("web"), List.of("web"), List.of()));
+            define(a, "web", PlacementConstraints.NONE);
+            String home =
+                    awaiting().until(() -> nodes(a), nodes -> nodes.size() == 2).get("db");
+            for (String node : List.of("a", "b", "c")) {
+                Files.createFile(directory.resolve((node.equals(home) ? "whole" : "broken") + ".web." + node));
+            }
+
+            awaiting()
+                    .until(() -> a.maintenance()
+                            .begin(
+                                    a.maintenance().newCommandId(),
+                                    Optional.of(cluster.node(home).status().viewerId()),
+                                    Duration.ofHours(1),
+                                    "",
+                                    Duration.ofSeconds(5))
+                            .isDone());
+
+            awaiting()
+                    .until(() ->
+                            Collections.frequency(Files.readAllLines(directory.resolve("calls")), "start web " + home)
+                                    == 2);
+            awaiting().until(() -> nodes(a), Map.of("db", home, "web", home)::equals);
+        }
+    }
+
+    private List<String> actions() throws IOException {
+        return Files.readAllLines(directory.resolve("calls")).stream()
+                .map(call -> call.substring(0, call.lastIndexOf(' ')))
+                .toList();
     }
 
     private static Map<String, String> awaitAll(Awa awa) {

@@ -4,8 +4,10 @@ import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.failover.LeadershipOptions;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Decides when this node joins the election for a package, leaves it, and hands the package over. Not thread-safe. */
 public final class CandidacyRules {
@@ -21,6 +23,10 @@ public final class CandidacyRules {
     private record Failure(long nanos, long desiredRevision) {}
 
     private final MaintenanceMove maintenanceMove = new MaintenanceMove();
+
+    /** The packages before this one that its current run depends on. One that is defined later counts from its own start. */
+    private final Set<String> obeyedPredecessors = new HashSet<>();
+
     private Optional<Failure> failure = Optional.empty();
     private Optional<PendingMove> move = Optional.empty();
     private OptionalLong wantedNanos = OptionalLong.empty();
@@ -43,12 +49,13 @@ public final class CandidacyRules {
             closingNanos = OptionalLong.of(step.nanos());
         }
         maintenanceMove.observe(step, hasRun);
+        observePredecessors(step, hasRun);
         Optional<LeadershipOptions> options = isFit
                         && view.isDefined()
                         && closingNanos.isEmpty()
                         && !isBlockedOnEarlierVersion(step)
                         && (hasRun || !isMovedHereTooSoon(step))
-                ? step.placement().options(view.name(), maintenanceMove.mayReturn())
+                ? step.placement().options(view.name(), maintenanceMove.mayReturn(), obeyedPredecessors::contains)
                 : Optional.empty();
         Optional<PackageDecision.Enter> entered = step.local().candidacy();
         if (entered.isEmpty()) {
@@ -65,6 +72,14 @@ public final class CandidacyRules {
             }
             moveIfNeeded(step, hasRun);
         }
+    }
+
+    private void observePredecessors(PackageStep step, boolean hasRun) {
+        Set<String> all = step.placement().relations().predecessors(step.view().name());
+        obeyedPredecessors.retainAll(all);
+        all.stream()
+                .filter(each -> !hasRun || step.placement().hasStarted(each))
+                .forEach(obeyedPredecessors::add);
     }
 
     /** The holder would stop the package for a candidate that does not claim it yet, and would not repeat the move. */

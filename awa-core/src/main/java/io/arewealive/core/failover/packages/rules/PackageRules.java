@@ -59,8 +59,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
      * Returns the options for the election; empty if this node should not participate.
      *
      * @param mayReturn see {@link MaintenanceMove}
+     * @param isObeyed whether a package that starts before this one must run now
      */
-    Optional<LeadershipOptions> options(String name, boolean mayReturn) {
+    Optional<LeadershipOptions> options(String name, boolean mayReturn, Predicate<String> isObeyed) {
         PackageView view = packages.view(name);
         Optional<NodeId> keeper = view.kept().map(Presence::node).filter(node -> !view.isLost(node));
         if (keeper.isPresent()) { // it needs the lease to adopt the package, even if it then has to stop it
@@ -77,7 +78,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                         && canStartOrContinue(name)
                         && !isKeptAwayByMaintenance(name, mayReturn)
                         && !yieldsToReturningNode(name)
-                        && havePredecessorsStarted(name)
+                        && relations.predecessors(name).stream()
+                                .filter(isObeyed)
+                                .allMatch(this::runs)
                         && isPlacedHere(name)
                 ? Optional.of(
                         options(lacksLink(name, packages.self()) ? NO_LINK_PRIORITY : priority(name, packages.self())))
@@ -181,6 +184,12 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     /** Returns whether all packages run that must run before this one. */
     private boolean havePredecessorsStarted(String name) {
         return relations.predecessors(name).stream().allMatch(this::runs);
+    }
+
+    /** Includes a package that is halting, because that waits for the stop of its followers. */
+    boolean hasStarted(String name) {
+        PackageStatus status = packages.packages().get(name);
+        return runs(name) || (status != null && status.state() == PackageState.HALTING);
     }
 
     boolean runs(String name) {

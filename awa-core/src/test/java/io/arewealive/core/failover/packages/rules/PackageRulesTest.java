@@ -119,11 +119,11 @@ class PackageRulesTest {
     void newFirstPackageJoinsItsRunningGroup() {
         define("app", new PlacementConstraints(List.of(), List.of("db"), List.of()));
         cluster.holders.put("db", "db-2");
-        int elsewhere = rules().options("app", false).orElseThrow().priority();
+        int elsewhere = rules().options("app", false, any -> true).orElseThrow().priority();
 
         cluster.holders.put("db", "db-1");
         assertTrue(isCandidate("db"));
-        assertTrue(rules().options("app", false).orElseThrow().priority() > elsewhere);
+        assertTrue(rules().options("app", false, any -> true).orElseThrow().priority() > elsewhere);
 
         cluster.holders.put("app", "db-2");
         assertFalse(isCandidate("db"));
@@ -205,7 +205,7 @@ class PackageRulesTest {
     }
 
     private boolean isCandidate(String name) {
-        return rules().options(name, false).isPresent();
+        return rules().options(name, false, any -> true).isPresent();
     }
 
     private PackageRules rules() {
