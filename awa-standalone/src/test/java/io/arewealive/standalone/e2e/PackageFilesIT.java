@@ -66,6 +66,24 @@ class PackageFilesIT {
     }
 
     @Test
+    void cancelledMoveRestoresTheBindingAndTheBan() throws IOException {
+        try (Boxes servers = Boxes.of(home, 2, PackageFilesIT::configure)) {
+            Box first = servers.box(1);
+            Path file = write(first, FILE + "start_timeout = 2\n");
+            assertEquals(0, first.awa("package", "init", file.toString()).code());
+            awaitText(() -> first.awa("package", "status").out(), "running");
+            assertEquals(0, first.awa("package", "move", "web", "db-1").code());
+            assertEquals(0, first.awa("package", "ban", "web", "db-2").code());
+
+            Box.Result moved = first.awa("package", "move", "web", "db-2", "--once");
+
+            assertTrue(moved.err().contains("the move is cancelled"), moved::toString);
+            String desired = first.awa("kv", "get", "awa/package/web/wish").out();
+            assertTrue(desired.contains("\"move\":\"db-1\"") && desired.contains("\"ban\":{\"db-2\""), desired);
+        }
+    }
+
+    @Test
     void warnsOfFilesThatDifferInTheirResources() throws IOException {
         MarkerAgent agent = MarkerAgent.in(home);
         try (Boxes servers = Boxes.of(home, 2, PackageFilesIT::configure)) {

@@ -27,7 +27,8 @@ final class OperationProblems {
     private OperationProblems() {}
 
     static Stream<Problem> of(PackageView view, Wording wording) {
-        return Stream.of(slowStop(view), notDrained(view, wording)).flatMap(Optional::stream);
+        return Stream.of(slowStop(view), notDrained(view, wording), waitingMove(view, wording))
+                .flatMap(Optional::stream);
     }
 
     private static Optional<Problem> slowStop(PackageView view) {
@@ -75,6 +76,27 @@ final class OperationProblems {
                         ? "to see which nodes can run it: " + wording.name(Remedies.explainPackage(view.name()))
                         : "remove the cause there, and then: "
                                 + wording.name(Remedies.movePackage(view.name(), failed.get(0)))));
+    }
+
+    private static Optional<Problem> waitingMove(PackageView view, Wording wording) {
+        NodeStatus target = view.status().nodes().stream()
+                .filter(row -> view.desired().move().equals(Optional.of(row.name())))
+                .filter(row -> view.held()
+                        .filter(held -> !held.holder().node().equals(row.id()))
+                        .isPresent())
+                .findFirst()
+                .orElse(null);
+        if (target == null
+                || !isActive(view)
+                || view.isLost(target.id())
+                || !destinations(view).lacksLink(target.name())) {
+            return Optional.empty();
+        }
+        return Optional.of(pending(
+                view,
+                Severity.INFO,
+                "its move to " + target.name() + " waits, because that node has no link",
+                "repair the link, or cancel the move: " + wording.name(Remedies.unbindPackage(view.name()))));
     }
 
     private static boolean isActive(PackageView view) {

@@ -8,6 +8,7 @@ import io.arewealive.core.failover.packages.records.HostFacts;
 import io.arewealive.core.failover.packages.records.HostFacts.Link;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,17 @@ class LinkLossTest {
             }
             assertEquals(link == Link.DOWN ? List.of(ProblemCode.PACKAGE_LINK_DOWN) : List.of(), cluster.alarms());
         }
+    }
+
+    @Test
+    void moveToANodeWithoutALinkSaysWhyItWaits() {
+        run(5, Link.UP, Link.DOWN, Link.UP);
+        cluster.change(PackageChange.move(SimCluster.NAME, "n2"));
+        cluster.run(5);
+
+        assertTrue(cluster.problems().stream()
+                .map(Problem::message)
+                .anyMatch("its move to n2 waits, because that node has no link"::equals));
     }
 
     private void run(int seconds, Link... links) {

@@ -14,6 +14,7 @@ import io.arewealive.core.records.RecordType;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.internal.SubjectKind;
 import io.arewealive.jmx.Server;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KvEntry;
@@ -23,13 +24,18 @@ import io.arewealive.show.Words;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the definitions and states of packages through a server, and waits until they stop or move. */
 public final class KnownPackages {
@@ -147,7 +153,7 @@ public final class KnownPackages {
      *
      * @throws CommandFailed if it does not run there within that time
      */
-    static void awaitArrival(Server server, String name, String node, boolean staysBound) {
+    static void awaitArrival(Shell shell, Server server, String name, String node, boolean staysBound) {
         PackageDefinition definition = definition(server, name);
         Duration timeout = definition
                 .stop()
@@ -157,8 +163,10 @@ public final class KnownPackages {
         boolean mayBeSlow = definitions(server).values().stream().anyMatch(PackageDefinition::mayStopSlowly);
         long begin = System.nanoTime();
         long since = begin;
+        Set<String> said = new HashSet<>();
         PackageStatus now = existing(server, name);
         while (!(now.node().filter(node::equals).isPresent() && now.state().isRunning())) {
+            pendingChanges(server, name).filter(said::add).forEach(why -> shell.say("awa: " + why));
             if (mayBeSlow
                     && now.state() == PackageState.HALTING
                     && System.nanoTime() - begin < SlowStop.LIMIT.toNanos()) {
@@ -182,6 +190,13 @@ public final class KnownPackages {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             now = existing(server, name);
         }
+    }
+
+    private static Stream<String> pendingChanges(Server server, String name) {
+        return server.status().problems().stream()
+                .filter(problem -> problem.code() == ProblemCode.PACKAGE_CHANGE_PENDING
+                        && problem.subject().equals(SubjectKind.PACKAGE.of(name)))
+                .map(Problem::message);
     }
 
     static String requireNode(Server server, String node) {

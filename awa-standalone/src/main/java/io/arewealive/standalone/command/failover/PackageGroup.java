@@ -31,6 +31,8 @@ import io.arewealive.status.Section;
 import io.arewealive.text.SectionTable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -273,6 +275,7 @@ public final class PackageGroup extends Group {
 
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
+            DesiredPackageState former = KnownPackages.desiredState(server, name());
             Outcome outcome = super.edit(server, id, timeout);
             if (!outcome.isDone()) {
                 return outcome;
@@ -286,16 +289,14 @@ public final class PackageGroup extends Group {
             }
             String target = KnownPackages.requireNode(server, node);
             if (!once) {
-                KnownPackages.awaitArrival(server, name(), target, true);
+                KnownPackages.awaitArrival(shell(), server, name(), target, true);
                 return outcome;
             }
-            Runnable cancel = () -> {
-                Outcome unused = unbind(server, timeout);
-            };
+            Runnable cancel = () -> cancel(server, former, target, timeout);
             var onSignal = Threads.helper("awa-stop", cancel);
             Runtime.getRuntime().addShutdownHook(onSignal);
             try {
-                KnownPackages.awaitArrival(server, name(), target, false);
+                KnownPackages.awaitArrival(shell(), server, name(), target, false);
             } catch (CommandFailed e) {
                 cancel.run();
                 throw e;
@@ -303,6 +304,25 @@ public final class PackageGroup extends Group {
                 Runtime.getRuntime().removeShutdownHook(onSignal);
             }
             return unbind(server, timeout);
+        }
+
+        /** Restores the binding and the ban that the move has replaced. The unbinding comes first, because a move may be refused now. */
+        private void cancel(Server server, DesiredPackageState former, String target, Duration timeout) {
+            List<PackageChange> changes = new ArrayList<>(List.of(PackageChange.unbind(name())));
+            former.move().ifPresent(bound -> changes.add(PackageChange.move(name(), bound)));
+            Duration ban =
+                    Duration.between(server.status().takenAt(), former.ban().getOrDefault(target, Instant.EPOCH));
+            if (ban.toSeconds() > 0) {
+                changes.add(PackageChange.ban(name(), target, ban));
+            }
+            for (PackageChange each : changes) {
+                Outcome outcome =
+                        new ServerPackages(server).change(server.packages().newCommandId(), each, timeout);
+                if (!outcome.isDone()) {
+                    shell().say("warning: the former binding or ban of " + name() + " is not restored: "
+                            + outcome.explain());
+                }
+            }
         }
 
         private Outcome unbind(Server server, Duration timeout) {
