@@ -56,7 +56,8 @@ public final class PackageProblems {
                             Stream.of(
                                             unusableElsewhere(view),
                                             HostProblems.of(view),
-                                            OperationProblems.of(view, wording))
+                                            OperationProblems.of(view, wording),
+                                            StandbyProblems.of(view))
                                     .flatMap(all -> all));
                 })
                 .toList();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import java.util.EnumSet;
 import java.util.List;
@@ -82,6 +83,42 @@ class StandbyTest {
         shared.hosts.forEach(host -> host.behaviors.clear());
         shared.run(120);
 
+        assertEquals(List.of(), shared.alarms());
+    }
+
+    @Test
+    void programThatTheFirstSearchFindsIsShownAndLaterOnesAreStopped() {
+        var fresh = new SimCluster(1, SimCluster.Fence.NONE);
+        SimHost second = fresh.hosts.get(1);
+        fresh.define(Map.of("preferred_owner", "n1"));
+        fresh.run(12);
+        second.startByHand();
+        fresh.run(25);
+        assertEquals(
+                List.of(ProblemCode.PACKAGE_UNCONFIRMED),
+                fresh.problems().stream().map(Problem::code).toList());
+        assertTrue(second.programRuns);
+
+        second.programRuns = false;
+        fresh.run(40);
+        assertEquals(List.of(), fresh.problems());
+
+        second.startByHand();
+        fresh.run(28);
+        assertEquals(fresh.hosts.subList(0, 1), fresh.running());
+    }
+
+    @Test
+    void crashOfTheRegularRunDoesNotProveThatTheStatusIsLocal() {
+        var shared = new SimCluster(1, SimCluster.Fence.NONE);
+        shared.hosts.forEach(host -> host.hasSharedStatus = true);
+        shared.define(Map.of("preferred_owner", "n1", "restarts", "1", "pace", "25"));
+        shared.run(10);
+
+        shared.hosts.get(0).programRuns = false;
+        shared.run(120);
+
+        assertEquals(shared.hosts.subList(0, 1), shared.running());
         assertEquals(List.of(), shared.alarms());
     }
 

@@ -23,9 +23,10 @@ public record HostFacts(String resources, Link link, boolean canKeep, History hi
      * What follows from earlier calls on a node.
      *
      * @param hasFailedStart whether its last start has failed
+     * @param seesOtherRun whether its status command reports a run that may be that of another host
      */
-    public record History(boolean hasFailedStart) {
-        public static final History NONE = new History(false);
+    public record History(boolean hasFailedStart, boolean seesOtherRun) {
+        public static final History NONE = new History(false, false);
     }
 
     public HostFacts(String resources, Link link, boolean canKeep) {

@@ -26,6 +26,7 @@ public final class PresenceRecords {
                     .putIfSet("linkDown", presence.host().facts().link() == HostFacts.Link.DOWN)
                     .putIfSet("canKeep", presence.host().facts().canKeep())
                     .putIfSet("startFailed", presence.host().facts().history().hasFailedStart())
+                    .putIfSet("seesOtherRun", presence.host().facts().history().seesOtherRun())
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
@@ -75,7 +76,7 @@ public final class PresenceRecords {
     private PresenceRecords() {}
 
     private static HostFacts.History history(RecordFields fields) {
-        return new HostFacts.History(fields.flag("startFailed", false));
+        return new HostFacts.History(fields.flag("startFailed", false), fields.flag("seesOtherRun", false));
     }
 
     private static HostFacts.Link link(RecordFields fields) {

@@ -67,7 +67,7 @@ final class PresenceRules {
 
     private HostFacts facts(PackageStep step) {
         return step.view().allNodesSupport(Protocol.PLANNED_OPERATIONS)
-                ? step.local().facts().with(new HostFacts.History(runs.hasFailedStart()))
+                ? step.local().facts().with(new HostFacts.History(runs.hasFailedStart(), probes.seesOtherRun()))
                 : step.local().facts();
     }
 

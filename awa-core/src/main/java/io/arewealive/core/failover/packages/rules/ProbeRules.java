@@ -42,8 +42,7 @@ final class ProbeRules {
     private long searchCall;
     private long searchedNanos;
 
-    /** Whether the status tells this host from the one that runs the package, judged by the first search that has an answer. */
-    private Optional<Boolean> isStatusLocal = Optional.empty();
+    private final StatusScope scope = new StatusScope();
 
     private boolean isStopDue;
     private boolean isOutdated;
@@ -59,6 +58,7 @@ final class ProbeRules {
         PackageView view = step.view();
         boolean isNodeInMaintenance =
                 view.row(step.self().id()).flatMap(NodeStatus::maintenance).isPresent();
+        scope.observe(step, maySearch(step));
         if (isCalling()) {
             return;
         }
@@ -109,11 +109,13 @@ final class ProbeRules {
             wasBaseMissing = !missingBase(step).isEmpty();
             probeCall = step.call(number -> new PackageDecision.Probe(
                     number, view.definition().status(), view.definition().watchdog()));
+            scope.asked();
             searchedNanos = step.nanos();
         } else if (!maySearch(step)) {
             searchedNanos = step.nanos();
         } else if (step.hasElapsed(searchedNanos, SEARCH_INTERVAL)) {
             searchedNanos = step.nanos();
+            scope.asked();
             searchCall = step.call(number ->
                     new PackageDecision.FindStray(number, view.definition().status()));
         }
@@ -121,8 +123,7 @@ final class ProbeRules {
 
     /** An update may start the program on a standby. Nothing waits for this search, and only a probe acts on its result. */
     private boolean maySearch(PackageStep step) {
-        return isStatusLocal.orElse(true)
-                && step.placement().runs(step.view().name())
+        return step.placement().runs(step.view().name())
                 && step.view().round() != PackageView.NO_ROUND
                 && !step.view().isInMaintenance()
                 && !wasNodeInMaintenance
@@ -145,22 +146,24 @@ final class ProbeRules {
         }
     }
 
-    /** A status that reads a shared file, or asks the address of the package, sees the regular run. A stop on this node could end that. */
     private void searched(PackageStep step, boolean runs) {
-        if (isStatusLocal.isEmpty()) {
-            isStatusLocal = Optional.of(!runs);
-            if (runs) {
-                step.decide(
-                        new PackageDecision.Warn(
-                                "its status command reports that it runs here, too; stop it here, or let that command check only this host"));
-            }
-        } else if (runs) {
+        if (!runs) {
+            scope.foundStopped(step);
+        } else if (scope.isLocal()) {
             repeat();
+        } else {
+            scope.foundRunning(step);
         }
+    }
+
+    /** Returns whether the status command reports a run that may be that of another host. */
+    boolean seesOtherRun() {
+        return scope.seesOtherRun();
     }
 
     private void probed(PackageStep step, CallResult result) {
         if (result.isOk()) {
+            scope.foundStopped(step);
             stopped(requestedRound);
             return;
         }
