@@ -17,6 +17,7 @@ import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.failover.packages.rules.PackageRules;
 import io.arewealive.core.failover.packages.rules.PackagesSnapshot;
+import io.arewealive.core.failover.packages.rules.SharedUnits;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.guard.GuardEndpoint;
 import io.arewealive.core.settings.PackageSettings;
@@ -68,6 +69,7 @@ public final class PackageController implements AutoCloseable {
     private final PackageControls controls;
     private final Map<String, PackageExecutor> executors = new TreeMap<>();
     private final Map<String, PackageControls.Found> files = new HashMap<>();
+    private Map<String, String> conflicts = Map.of();
     private Map<String, PackageDefinition> definitions = Map.of();
     private PackageRelations relations = new PackageRelations(Map.of());
     private long refreshedNanos;
@@ -145,6 +147,9 @@ public final class PackageController implements AutoCloseable {
 
     private void update(PackagesSnapshot packages) {
         refresh(packages.definitions());
+        Map<String, List<String>> units = new HashMap<>();
+        files.forEach((name, each) -> units.put(name, each.units()));
+        conflicts = SharedUnits.conflicts(units, packages);
         var placement = new PackageRules(
                 packages, relations, name -> filesOf(name).control().isPresent());
         forEach((name, executor) -> executor.update(placement, filesOf(name)));
@@ -189,7 +194,10 @@ public final class PackageController implements AutoCloseable {
     }
 
     private PackageControls.Found filesOf(String name) {
-        return files.getOrDefault(name, PackageControls.Found.NOTHING);
+        return conflicts.containsKey(name)
+                ? new PackageControls.Found(
+                        Optional.empty(), Optional.ofNullable(conflicts.get(name)), Optional.empty())
+                : files.getOrDefault(name, PackageControls.Found.NOTHING);
     }
 
     /** Runs an action for each package. A failure affects only its package. */

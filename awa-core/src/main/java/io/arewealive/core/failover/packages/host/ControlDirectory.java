@@ -77,7 +77,7 @@ public record ControlDirectory(
                 .flatMap(other -> units(directory, other)
                         .filter(own::contains)
                         .map(unit -> unit + " is also in the package " + other
-                                + ", so each stops it for the other; remove it from one"))
+                                + ", so only one of them can run; remove it from one"))
                 .toList();
     }
 
@@ -85,8 +85,8 @@ public record ControlDirectory(
         try {
             return ControlScript.find(directory, name, "").stream()
                     .flatMap(script -> script.resources().stream())
-                    .map(Resource::agent)
-                    .filter(agent -> agent.startsWith("systemd:"));
+                    .filter(Resource::isUnit)
+                    .map(Resource::agent);
         } catch (IOException | RuntimeException e) {
             return Stream.empty(); // such a file is not used
         }

@@ -50,6 +50,15 @@ public final class PackageControls {
      */
     public record Found(Optional<PackageControl> control, Optional<String> defect, Optional<String> fenceWarning) {
         public static final Found NOTHING = new Found(Optional.empty(), Optional.empty(), Optional.empty());
+
+        /** Returns its systemd units, as in {@code systemd:nginx}. */
+        public List<String> units() {
+            return control.stream()
+                    .flatMap(each -> each.resources().stream())
+                    .filter(Resource::isUnit)
+                    .map(Resource::agent)
+                    .toList();
+        }
     }
 
     public Found find(String name, PackageDefinition definition) {

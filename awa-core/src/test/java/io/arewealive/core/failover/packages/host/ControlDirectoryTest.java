@@ -20,8 +20,7 @@ class ControlDirectoryTest {
         Files.writeString(directory.resolve("broken.properties"), "resource_1=nginx");
 
         assertEquals(
-                List.of(
-                        "systemd:nginx is also in the package shop, so each stops it for the other; remove it from one"),
+                List.of("systemd:nginx is also in the package shop, so only one of them can run; remove it from one"),
                 ControlDirectory.sharedUnits(directory, "site"));
         assertEquals(List.of(), ControlDirectory.sharedUnits(directory, "mail"));
     }
