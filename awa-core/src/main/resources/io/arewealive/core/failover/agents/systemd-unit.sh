@@ -31,15 +31,25 @@ query() {
   done
 }
 
-# related PROPERTIES TYPE: prints the units of that type in these properties, one in each line
+# related PROPERTIES TYPES: prints the units of these types, as in socket|timer, in these properties, one in each line
 related() {
   show --value -p "LoadState,$1"
-  printf %s "$state" | tr -d '"' | tr -s '\\ ' '\\\n' | grep "[.]$2\$"
+  printf %s "$state" | tr -d '"' | tr -s '\\ ' '\\\n' | grep -E "[.]($2)\$"
 }
 
 # Sets parts to the services that stop with the unit, and fails if there are none.
 find_parts() {
   parts=$(related Triggers,ConsistsOf,BoundBy service)
+}
+
+triggers() {
+  related TriggeredBy 'socket|timer|path|automount'
+}
+
+# boot_targets UNIT: prints the targets that start it. It changes $unit, so call it only in $(...)
+boot_targets() {
+  unit=$1
+  related WantedBy,RequiredBy target
 }
 
 job() {
@@ -75,6 +85,10 @@ hold() {
 # A start is repeated only while it is pending, or if it has not reached the unit.
 start() {
   hold
+  # The last stop has ended these triggers, and the unit may need its socket without requiring it.
+  for trigger in $(triggers); do
+    [ -z "$(boot_targets "$trigger")" ] || systemctl --no-ask-password start -- "$trigger"
+  done
   query
   former=$invocation
   for _ in 1 2 3 4; do
@@ -88,11 +102,9 @@ start() {
   exit 1
 }
 
-# A socket that the unit has pulled in would start it again.
+# They would start the unit again on this host.
 stop_triggers() {
-  for socket in $(related TriggeredBy socket); do
-    related Requires,Wants socket | grep -qxF -- "$socket" && systemctl --no-ask-password stop --job-mode="$mode" -- "$socket"
-  done
+  for trigger in $(triggers); do systemctl --no-ask-password stop --job-mode="$mode" -- "$trigger"; done
 }
 
 # systemd does not stop the service of a timer, and does not wait for those of a target. A service that refuses its stop is awaited.

@@ -130,9 +130,8 @@ class SystemdScriptIT {
     }
 
     @Test
-    void stopIncludesTheSocketThatTheUnitPullsInAndTheServicesThatBelongToIt() throws Exception {
-        Files.writeString(home.resolve("TriggeredBy"), "web.socket own.socket\n");
-        Files.writeString(home.resolve("Requires,Wants"), "web.socket dbus.socket\ndbus.socket\n");
+    void stopIncludesTheTriggersOfTheUnitAndTheServicesThatBelongToIt() throws Exception {
+        Files.writeString(home.resolve("TriggeredBy"), "web.socket own.socket web.timer\n");
         Files.writeString(
                 home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n\"a\\\\x2db.service\" srv.mount\n\n");
 
@@ -141,6 +140,8 @@ class SystemdScriptIT {
         assertEquals(
                 List.of(
                         "stop --job-mode=replace -- web.socket",
+                        "stop --job-mode=replace -- own.socket",
+                        "stop --job-mode=replace -- web.timer",
                         "stop --job-mode=replace -- web",
                         "stop --job-mode=replace -- job.service a\\x2db.service"),
                 Files.readAllLines(home.resolve("calls")).stream()
@@ -149,6 +150,21 @@ class SystemdScriptIT {
         on("is-active", "echo inactive; echo deactivating");
         assertEquals(1, call(ResourceAction.MONITOR));
         assertEquals(OcfCodes.NOT_RUNNING, call(ResourceAction.MONITOR));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sockets.target, start -- web.socket;start -- web", "'', start -- web"})
+    void startRestoresTheTriggersThatRunAfterABoot(String wantedBy, String starts) throws Exception {
+        Files.writeString(home.resolve("TriggeredBy"), "web.socket\n");
+        Files.writeString(home.resolve("WantedBy,RequiredBy"), wantedBy + "\n");
+
+        assertEquals(0, call(ResourceAction.START));
+
+        assertEquals(
+                List.of(starts.split(";", -1)),
+                Files.readAllLines(home.resolve("calls")).stream()
+                        .filter(line -> line.startsWith("start"))
+                        .toList());
     }
 
     @Test
