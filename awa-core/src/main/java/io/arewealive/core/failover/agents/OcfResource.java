@@ -94,7 +94,7 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
     }
 
     @Override
-    public Inspection inspect(NodeExec exec) throws IOException, InterruptedException {
+    public Inspection inspect(NodeExec exec, List<Resource> all) throws IOException, InterruptedException {
         if (!Files.isRegularFile(program) || !Files.isExecutable(program)) {
             throw new IOException("there is no program " + program
                     + "; check the spelling and the letter case, or install the package resource-agents");

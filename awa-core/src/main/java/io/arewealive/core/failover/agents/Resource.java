@@ -68,9 +68,10 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
     /**
      * Compares the resource with what its agent says about itself. Starts and stops nothing.
      *
+     * @param all the resources of its package
      * @throws IOException if the agent is missing, or does not describe itself
      */
-    Inspection inspect(NodeExec exec) throws IOException, InterruptedException;
+    Inspection inspect(NodeExec exec, List<Resource> all) throws IOException, InterruptedException;
 
     default boolean isUnit() {
         return this instanceof SystemdUnit;

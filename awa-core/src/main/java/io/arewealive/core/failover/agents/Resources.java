@@ -119,7 +119,7 @@ public final class Resources {
         for (Resource resource : resources) {
             String prefix = resource.label() + ": ";
             try {
-                Resource.Inspection found = resource.inspect(exec);
+                Resource.Inspection found = resource.inspect(exec, resources);
                 new TreeMap<>(found.limits()).forEach((action, advice) -> {
                     Duration least = advice.dividedBy(ADVICE_MARGIN);
                     long own = resource.limits().getOrDefault(action, least).toSeconds();

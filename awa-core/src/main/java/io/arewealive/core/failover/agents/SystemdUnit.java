@@ -11,6 +11,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A systemd unit, presented as an OCF agent. */
 record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limits) implements Resource {
@@ -25,6 +27,10 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
 
     @Override
     public String agent() {
+        return agentOf(unit);
+    }
+
+    static String agentOf(String unit) {
         return "systemd:" + unit.replaceFirst("\\.service$", "");
     }
 
@@ -51,7 +57,7 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     }
 
     @Override
-    public Inspection inspect(NodeExec exec) throws IOException, InterruptedException {
+    public Inspection inspect(NodeExec exec, List<Resource> all) throws IOException, InterruptedException {
         Execution shown = exec.runUnrecorded(
                 label,
                 ProgramCall.of(SystemdScript.command("inspect", unit), QUERY_LIMIT)
@@ -71,16 +77,14 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                 lines.contains("LoadState=loaded")
                         ? List.of()
                         : List.of("systemd cannot load it; see why with: systemctl status " + unit),
-                warnings(lines),
+                warnings(lines, all),
                 longLimits(lines));
     }
 
     /** @param properties the lines of {@code systemctl show} */
-    List<String> warnings(List<String> properties) {
-        List<String> warnings = new ArrayList<>();
-        if (properties.contains("UnitFileState=enabled")) {
-            warnings.add("it starts at boot, and then runs twice; run on each host: systemctl disable " + unit);
-        }
+    List<String> warnings(List<String> properties, List<Resource> all) {
+        Set<String> agents = all.stream().map(Resource::agent).collect(Collectors.toSet());
+        List<String> warnings = new ArrayList<>(new BootWarnings(unit, properties, agents).find());
         if (properties.contains("RemainAfterExit=yes") || unit.endsWith(".target")) {
             warnings.add(
                     "it stays active without a process, so a crash goes unnoticed; name the unit that has the process, such as postgresql@15-main for postgresql");

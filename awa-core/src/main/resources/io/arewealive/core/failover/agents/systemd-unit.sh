@@ -4,7 +4,7 @@
 #   probe         reports the state
 #   monitor       the same during a run, with the restarts by systemd, which are counted in the file $AWA_RESOURCE_FILE
 #   stopping      prints the unit for which a stop is waiting, and fails if there is none
-#   inspect       prints properties of the unit, and the stop limits of the services that stop with it
+#   inspect       prints properties of the unit, the stop limits of the services that stop with it, and what else starts it
 # Indentation and lines with only a comment are removed before it runs.
 action=$1 unit=$2 restarts=0
 
@@ -197,6 +197,10 @@ inspect() {
   systemctl show -p LoadState,UnitFileState,RemainAfterExit,TimeoutStartUSec,TimeoutStopUSec -- "$unit" || exit
   # shellcheck disable=SC2086 # one argument for each service
   if find_parts; then systemctl show -p TimeoutStopUSec -- $parts; fi
+  for each in $(related WantedBy,RequiredBy '[a-z]+'); do printf 'StartedBy=%s\n' "$each"; done
+  for trigger in $(triggers); do
+    for target in $(boot_targets "$trigger"); do printf 'Trigger=%s %s\n' "$trigger" "$target"; done
+  done
   exit 0
 }
 

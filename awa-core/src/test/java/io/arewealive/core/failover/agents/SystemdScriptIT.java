@@ -99,7 +99,7 @@ class SystemdScriptIT {
         assertEquals(
                 warnings,
                 new SystemdUnit(unit, unit, Map.of())
-                        .warnings(List.of("RemainAfterExit=" + remains))
+                        .warnings(List.of("RemainAfterExit=" + remains), List.of())
                         .size());
     }
 

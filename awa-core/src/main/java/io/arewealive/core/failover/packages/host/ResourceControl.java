@@ -331,7 +331,7 @@ record ResourceControl(
         private void learnLimits(Resource resource) throws InterruptedException {
             try {
                 if (!advised.containsKey(resource)) {
-                    advised.put(resource, resource.inspect(exec).limits());
+                    advised.put(resource, resource.inspect(exec, resources()).limits());
                 }
             } catch (IOException e) {
                 // the limits of the package apply, and the probe reports an agent that is missing
