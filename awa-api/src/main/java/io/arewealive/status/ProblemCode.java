@@ -210,7 +210,9 @@ public enum ProblemCode {
     /** A scheduled check names nodes or a service that do not exist, so it does not run or repair. */
     CHECK_UNMATCHED,
     /** A package has not moved or changed yet as an operator has requested. */
-    PACKAGE_CHANGE_PENDING;
+    PACKAGE_CHANGE_PENDING,
+    /** A node cannot announce the address of a package, or check it for duplicates. */
+    PACKAGE_ADDRESS_IMPAIRED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -280,6 +281,8 @@ class FloatingAddressIT {
                 .until(
                         () -> shell(CLIENT, "ip neighbour show 10.77.0.60"),
                         text -> text.contains("lladdr") && !text.contains("02:00:00:00:00:01"));
+        await().atMost(Box.LONGEST)
+                .until(() -> awa(awaitHolderOf("10.77.0.60"), "status").out().contains("because arping"));
     }
 
     /** The hosts have no address of their own in this network, so the first package provides the route. */
@@ -529,5 +532,15 @@ class FloatingAddressIT {
 
     private Path answers() {
         return home.resolve("answers");
+    }
+
+    private int awaitHolderOf(String address) {
+        return await().atMost(Box.LONGEST)
+                .until(
+                        () -> IntStream.range(1, CLIENT)
+                                .filter(host -> network.hasAddress(host, address))
+                                .findFirst(),
+                        OptionalInt::isPresent)
+                .orElseThrow();
     }
 }

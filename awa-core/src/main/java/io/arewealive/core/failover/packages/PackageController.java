@@ -164,6 +164,9 @@ public final class PackageController implements AutoCloseable {
                     .ifPresent(why -> found.add(
                             PackageProblems.unusable(name, packages.status().viewer(), why, packages.status())));
             filesOf(name).fenceWarning().ifPresent(why -> found.add(PackageProblems.fenceRejected(name, why)));
+            executor.run()
+                    .ifPresent(run -> found.addAll(
+                            AddressProblems.of(name, packages.status().viewer(), run.addressFaults())));
             executor.run().ifPresent(run -> runs.put(name, run.definition()));
             if (!definitions.containsKey(name) && executor.isDone()) {
                 executors.remove(name);

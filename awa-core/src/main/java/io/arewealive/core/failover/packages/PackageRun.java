@@ -52,7 +52,7 @@ final class PackageRun {
     private Optional<StopSupervisor> registry = Optional.empty();
 
     /** Present from the moment at which anything may have been started. */
-    private Optional<HeldAddresses> addresses = Optional.empty();
+    private volatile Optional<HeldAddresses> addresses = Optional.empty();
 
     /** @param failureSecret what the stop supervisor sends if it cannot stop this run */
     PackageRun(
@@ -305,6 +305,10 @@ final class PackageRun {
         return isStopping
                 ? Optional.of(STOP_GRACE)
                 : Optional.of(candidacy.left()).filter(left -> !left.isZero());
+    }
+
+    List<String> addressFaults() {
+        return addresses.map(HeldAddresses::faults).orElse(List.of());
     }
 
     PackageDefinition definition() {

@@ -80,11 +80,12 @@ hold() {
       -p "After=$(printf %s "$id" | sed 's/\\/&&/g')" -p KillMode=mixed -p SuccessExitStatus=SIGKILL -p TimeoutStopSec=30min \
       /bin/sh -c "trap : TERM; sleep infinity & wait; $stop_server" && return
   done
+  return 1
 }
 
 # A start is repeated only while it is pending, or if it has not reached the unit.
 start() {
-  hold
+  hold || true >"$AWA_RESOURCE_FILE.unheld"
   # The last stop has ended these triggers, and the unit may need its socket without requiring it.
   for trigger in $(triggers); do
     [ -z "$(boot_targets "$trigger")" ] || systemctl --no-ask-password start -- "$trigger"
@@ -160,6 +161,13 @@ check_restarts() {
   [ "$restarts" -ge "$seen" ] || echo "$restarts $until" >"$AWA_RESOURCE_FILE"
 }
 
+check_hold() {
+  if [ -e "$AWA_RESOURCE_FILE.unheld" ] && [ "$active" = active ]; then
+    echo 'ocf-exit-reason:systemd-run has failed at its start, so a shutdown of the host may stop it out of order' >&2
+    exit 190
+  fi
+}
+
 report_state() {
   echo "LoadState=$load ActiveState=$active Result=$result" >&2
   case $active in
@@ -214,6 +222,7 @@ case $action in
   monitor)
     query
     check_restarts
+    check_hold
     report_state
     ;;
   stopping) print_stopping ;;

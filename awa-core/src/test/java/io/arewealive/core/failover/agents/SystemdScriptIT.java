@@ -168,6 +168,18 @@ class SystemdScriptIT {
     }
 
     @Test
+    void unitWithoutItsOrderAtAShutdownIsDegraded() throws Exception {
+        assertTrue(Files.writeString(home.resolve("sed"), "#!/bin/sh\necho awa.service")
+                .toFile()
+                .setExecutable(true));
+        on("--quiet", "cp once on---quiet; exit 1");
+
+        assertEquals(0, call(ResourceAction.START));
+
+        assertEquals(OcfCodes.DEGRADED, call(ResourceAction.MONITOR));
+    }
+
+    @Test
     void queryForTheServicesOfAUnitIsRepeated() throws Exception {
         Files.writeString(home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n");
         on("stop", "echo 'exit 1' >on-show");

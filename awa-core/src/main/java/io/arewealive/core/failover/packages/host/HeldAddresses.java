@@ -135,6 +135,11 @@ public final class HeldAddresses {
         return conflict;
     }
 
+    /** Returns what does not work for the addresses, although they are in use. */
+    public List<String> faults() {
+        return all.stream().flatMap(each -> each.faults().stream()).toList();
+    }
+
     /** Ends the renewal. While the package is being stopped, clients keep their connections as long as no other node can run it. */
     public void end() throws InterruptedException {
         synchronized (this) {

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages.host;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.values.IpPrefix;
 import io.arewealive.core.failover.packages.records.ServiceAddress;
+import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.exec.Execution;
@@ -15,11 +16,13 @@ import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,6 +47,8 @@ final class PlacedAddress {
     /** The metric of a route that yields to those of the host. */
     private static final String LAST_RESORT = "4096";
 
+    private static final String UNCHECKED = "it goes unnoticed if another host uses";
+    private static final OptionalLong NOT_INSTALLED = OptionalLong.of(127);
     private static final AsyncLogger LOG = AsyncLogger.of(PlacedAddress.class);
     private static final long POLL_MILLIS = 50;
     private static final Pattern REPLY = Pattern.compile("(?i)reply from \\S+ \\[([0-9a-f:]+)]");
@@ -62,6 +67,10 @@ final class PlacedAddress {
 
     private final NodeExec exec;
     private final LongSupplier nanos;
+
+    /** What does not work for this address, by the command or setting. */
+    private final Map<String, String> faults = new ConcurrentHashMap<>();
+
     private OptionalLong validUntilNanos = OptionalLong.empty();
 
     /** @throws IOException if no network interface of this host is suitable */
@@ -152,7 +161,7 @@ final class PlacedAddress {
         try {
             if (!placed.equals(address.prefix()) && findNetwork().isEmpty()) {
                 String to = address.prefix().withoutHost().toString();
-                var unused = isIpv6()
+                Execution routed = isIpv6()
                         ? call(
                                 CALL_TIMEOUT,
                                 "ip",
@@ -177,6 +186,7 @@ final class PlacedAddress {
                                 LAST_RESORT,
                                 "src",
                                 ip());
+                note("ip route", routed, routed.err().contains("File exists"), "clients in its network may not reach");
             }
         } catch (IOException e) {
             // the interface is gone, which the next renewal reports
@@ -221,8 +231,9 @@ final class PlacedAddress {
             return Optional.empty(); // the network is not reachable
         }
         Thread.sleep(answer.toMillis());
-        Matcher neighbour = NEIGHBOUR.matcher(call(CALL_TIMEOUT, "ip", "neighbour", "show", "to", ip(), "dev", device)
-                .out());
+        Execution shown = call(CALL_TIMEOUT, "ip", "neighbour", "show", "to", ip(), "dev", device);
+        note("ip neighbour show", shown, false, UNCHECKED);
+        Matcher neighbour = NEIGHBOUR.matcher(shown.out());
         return neighbour.find() ? Optional.of(isTaken(neighbour.group(1) + " answers")) : Optional.empty();
     }
 
@@ -231,9 +242,11 @@ final class PlacedAddress {
         if (isIpv6()) {
             return Optional.empty();
         }
-        Matcher reply = REPLY.matcher(
-                call(answer, "arping", "-D", "-c", "1", "-I", device, ip()).out());
-        return reply.find() && isOfAnotherHost(reply.group(1))
+        Execution asked = call(answer, "arping", "-D", "-c", "1", "-I", device, ip());
+        Matcher reply = REPLY.matcher(asked.out());
+        boolean hasReply = reply.find();
+        note("arping", asked, hasReply || asked.exitCode().equals(NOT_INSTALLED), UNCHECKED); // it is optional
+        return hasReply && isOfAnotherHost(reply.group(1))
                 ? Optional.of(isTaken(reply.group(1) + " answers"))
                 : Optional.empty();
     }
@@ -244,6 +257,7 @@ final class PlacedAddress {
      */
     private boolean isOfAnotherHost(String hardwareAddress) throws InterruptedException {
         Execution links = call(CALL_TIMEOUT, "ip", "-brief", "link", "show");
+        note("ip link", links, false, UNCHECKED);
         return links.isDone() && !links.out().contains(hardwareAddress.toLowerCase(Locale.ROOT));
     }
 
@@ -280,14 +294,37 @@ final class PlacedAddress {
             for (InetAddress neighbour : KernelArp.neighbours(
                     address.prefix().address(), network.orElse(placed).length())) {
                 // The kernel sends no request for a host that is in its cache.
-                var unused =
+                Execution flushed =
                         call(CALL_TIMEOUT, "ip", "neighbour", "flush", "to", neighbour.getHostAddress(), "dev", device);
+                note("ip neighbour flush", flushed, false, "clients may be slow to follow");
                 KernelArp.announce(address.prefix().address(), neighbour);
             }
         } catch (IOException e) {
             // the address expired, or the interface is down
         }
         var unused = call(most, "arping", "-U", "-c", "1", "-I", device, ip());
+    }
+
+    /**
+     * Keeps the failure of a program until its next call succeeds.
+     *
+     * @param isExpected whether its exit code is an answer
+     * @param consequence a sentence that lacks only the address at its end
+     */
+    private void note(String program, Execution call, boolean isExpected, String consequence) {
+        if (call.outcome() == ExecutionOutcome.FAILED
+                && !isExpected
+                && !call.exitCode().equals(OptionalLong.of(PackageToken.FORBIDDEN))) {
+            faults.put(
+                    program, consequence + " " + ip() + ", because " + program + " " + ExitDescriptions.describe(call));
+        } else {
+            faults.remove(program);
+        }
+    }
+
+    /** Returns what does not work for this address, although it is in use. Thread-safe. */
+    List<String> faults() {
+        return List.copyOf(new TreeMap<>(faults).values());
     }
 
     private boolean isWithinLifetime() {
