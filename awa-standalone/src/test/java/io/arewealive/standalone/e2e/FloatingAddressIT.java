@@ -259,7 +259,9 @@ class FloatingAddressIT {
         await().atMost(Box.LONGEST)
                 .until(() -> awa(1, "package", "explain", "web").out(), text -> text.contains(" is taken: "));
         await().atMost(Box.LONGEST)
-                .until(() -> Files.readString(home.resolve("n1.server")).contains("ndisc_notify=1"));
+                .until(() -> shell(1, "cat /proc/sys/net/ipv6/conf/eth0/ndisc_notify")
+                        .strip()
+                        .equals("1"));
     }
 
     /** The three addresses that the servers request for an announcement belong to a host that they already know. */

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.packages.host;
 
-import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.values.IpPrefix;
 import io.arewealive.core.failover.packages.records.ServiceAddress;
 import io.arewealive.core.process.ExitDescriptions;
@@ -49,7 +48,7 @@ final class PlacedAddress {
 
     private static final String UNCHECKED = "it goes unnoticed if another host uses";
     private static final OptionalLong NOT_INSTALLED = OptionalLong.of(127);
-    private static final AsyncLogger LOG = AsyncLogger.of(PlacedAddress.class);
+    private static final String NOTIFY = "ndisc_notify";
     private static final long POLL_MILLIS = 50;
     private static final Pattern REPLY = Pattern.compile("(?i)reply from \\S+ \\[([0-9a-f:]+)]");
     private static final Pattern NEIGHBOUR = Pattern.compile("lladdr ([0-9a-f:]+)");
@@ -87,7 +86,7 @@ final class PlacedAddress {
         this.placed = network.isPresent()
                 ? new IpPrefix(prefix.address(), prefix.address().getAddress().length * Byte.SIZE)
                 : prefix;
-        warnUnlessAnnounced();
+        enableAnnouncements();
     }
 
     /** Returns the interface of this host to which the address is assigned. */
@@ -197,21 +196,30 @@ final class PlacedAddress {
         return Optional.ofNullable(NetworkInterface.getByName(device)).flatMap(each -> networkOn(address, each));
     }
 
-    private void warnUnlessAnnounced() {
+    /** The kernel announces a new IPv6 address only with this setting. The sandbox of the shipped unit does not allow the change. */
+    private void enableAnnouncements() {
+        if (!isIpv6()) {
+            return;
+        }
         try {
-            if (isIpv6() && !notifies("all") && !notifies(device)) {
-                LOG.warn(
-                        "the kernel does not announce {}, so clients may need a minute to follow a move; set: sysctl net.ipv6.conf.all.ndisc_notify=1",
-                        ip());
+            if (isOff(notifySetting("all")) && isOff(notifySetting(device))) {
+                Files.writeString(notifySetting(device), "1");
             }
+            faults.remove(NOTIFY);
         } catch (IOException e) {
-            // the assignment reports an interface without IPv6
+            faults.put(
+                    NOTIFY,
+                    "clients may need a minute to follow " + ip()
+                            + ", because the server may not make the kernel announce it; set: sysctl net.ipv6.conf.all.ndisc_notify=1");
         }
     }
 
-    private static boolean notifies(String device) throws IOException {
-        return !Files.readString(Path.of("/proc/sys/net/ipv6/conf", device, "ndisc_notify"))
-                .startsWith("0");
+    private static Path notifySetting(String device) {
+        return Path.of("/proc/sys/net/ipv6/conf", device, NOTIFY);
+    }
+
+    private static boolean isOff(Path setting) throws IOException {
+        return Files.readString(setting).startsWith("0");
     }
 
     /** Removes the address from the interface. */
@@ -288,6 +296,7 @@ final class PlacedAddress {
     /** Announces the address to the network; for IPv6 the kernel does that. */
     void announce(Duration most) throws InterruptedException {
         if (isIpv6()) {
+            enableAnnouncements(); // an operator may have set it meanwhile
             return;
         }
         try {
