@@ -27,7 +27,11 @@ final class OperationProblems {
     private OperationProblems() {}
 
     static Stream<Problem> of(PackageView view, Wording wording) {
-        return Stream.of(slowStop(view), notDrained(view, wording), waitingMove(view, wording))
+        return Stream.of(
+                        slowStop(view),
+                        notDrained(view, wording),
+                        waitingMove(view, wording),
+                        pendingAddresses(view, wording))
                 .flatMap(Optional::stream);
     }
 
@@ -97,6 +101,15 @@ final class OperationProblems {
                 Severity.INFO,
                 "its move to " + target.name() + " waits, because that node has no link",
                 "repair the link, or cancel the move: " + wording.name(Remedies.unbindPackage(view.name()))));
+    }
+
+    private static Optional<Problem> pendingAddresses(PackageView view, Wording wording) {
+        return view.describePendingAddresses()
+                .map(message -> pending(
+                        view,
+                        Severity.INFO,
+                        message,
+                        "move it, or run it again after: " + wording.name(Remedies.stopPackage(view.name()))));
     }
 
     private static boolean isActive(PackageView view) {

@@ -1,5 +1,7 @@
 package io.arewealive.core.failover.packages.records;
 
+import java.util.List;
+
 /**
  * What a node reports about its fitness for a package. No safety depends on it.
  *
@@ -24,9 +26,15 @@ public record HostFacts(String resources, Link link, boolean canKeep, History hi
      *
      * @param hasFailedStart whether its last start has failed
      * @param seesOtherRun whether its status command reports a run that may be that of another host
+     * @param pendingAddresses the addresses that were defined after its current run had begun
      */
-    public record History(boolean hasFailedStart, boolean seesOtherRun) {
-        public static final History NONE = new History(false, false);
+    public record History(boolean hasFailedStart, boolean seesOtherRun, List<String> pendingAddresses) {
+        public static final History NONE = new History(false, false, List.of());
+
+        /** Copies the list. */
+        public History {
+            pendingAddresses = List.copyOf(pendingAddresses);
+        }
     }
 
     public HostFacts(String resources, Link link, boolean canKeep) {

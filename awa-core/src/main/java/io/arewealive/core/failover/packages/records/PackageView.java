@@ -149,6 +149,16 @@ public final class PackageView {
                 .findFirst();
     }
 
+    /** Says which addresses the running package does not have yet; empty if it has all. */
+    public Optional<String> describePendingAddresses() {
+        return presences()
+                .filter(each -> each.mayRun() && hasLease(each))
+                .map(each -> each.host().facts().history().pendingAddresses())
+                .filter(addresses -> !addresses.isEmpty())
+                .findFirst()
+                .map(addresses -> "it gets " + String.join(", ", addresses) + " only at its next start");
+    }
+
     /** Returns whether no node is known to have an earlier version of the protocol. */
     public boolean allNodesSupport(int protocol) {
         return status.nodes().stream().allMatch(row -> row.protocol().orElse(protocol) >= protocol);

@@ -27,6 +27,9 @@ public final class PresenceRecords {
                     .putIfSet("canKeep", presence.host().facts().canKeep())
                     .putIfSet("startFailed", presence.host().facts().history().hasFailedStart())
                     .putIfSet("seesOtherRun", presence.host().facts().history().seesOtherRun())
+                    .putIfSet(
+                            "pendingAddresses",
+                            presence.host().facts().history().pendingAddresses())
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
@@ -76,7 +79,10 @@ public final class PresenceRecords {
     private PresenceRecords() {}
 
     private static HostFacts.History history(RecordFields fields) {
-        return new HostFacts.History(fields.flag("startFailed", false), fields.flag("seesOtherRun", false));
+        return new HostFacts.History(
+                fields.flag("startFailed", false),
+                fields.flag("seesOtherRun", false),
+                fields.texts("pendingAddresses"));
     }
 
     private static HostFacts.Link link(RecordFields fields) {

@@ -72,7 +72,8 @@ public final class PackageSection {
                 .or(reported::problem)
                 .or(() -> view.stoppingSlowly()
                         .flatMap(each -> each.run().slowStop())
-                        .map(SlowStop::describe));
+                        .map(SlowStop::describe))
+                .or(view::describePendingAddresses);
         return with(
                 reported,
                 isHalting ? PackageState.HALTING : reported.state(),

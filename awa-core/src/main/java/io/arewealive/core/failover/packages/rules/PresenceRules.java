@@ -67,7 +67,10 @@ final class PresenceRules {
 
     private HostFacts facts(PackageStep step) {
         return step.view().allNodesSupport(Protocol.PLANNED_OPERATIONS)
-                ? step.local().facts().with(new HostFacts.History(runs.hasFailedStart(), probes.seesOtherRun()))
+                ? step.local()
+                        .facts()
+                        .with(new HostFacts.History(
+                                runs.hasFailedStart(), probes.seesOtherRun(), runs.pendingAddresses(step)))
                 : step.local().facts();
     }
 

@@ -8,10 +8,12 @@ import io.arewealive.core.failover.packages.records.PackageReport;
 import io.arewealive.core.failover.packages.records.PackageView;
 import io.arewealive.core.failover.packages.records.Presence;
 import io.arewealive.core.failover.packages.records.RestartLimit;
+import io.arewealive.core.failover.packages.records.ServiceAddress;
 import io.arewealive.core.failover.packages.records.SlowStop;
 import io.arewealive.core.failover.packages.rules.LocalNode.Lease;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
@@ -391,6 +393,14 @@ final class RunRules {
     /** Returns whether the last start on this node has failed, or the package has soon after it. */
     boolean hasFailedStart() {
         return failedDefinition.isPresent();
+    }
+
+    /** Returns the addresses that are defined, and that the current run does not have. */
+    List<String> pendingAddresses(PackageStep step) {
+        return step.view().definition().addresses().stream()
+                .filter(each -> hasStarted() && !definition.addresses().contains(each))
+                .map(ServiceAddress::toString)
+                .toList();
     }
 
     /** Returns why the last stop has failed. */
