@@ -3,6 +3,7 @@ package io.arewealive.core.failover.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.failover.packages.records.Definitions;
+import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.failover.PackageChange;
@@ -22,8 +23,8 @@ class RenameTest {
     private final SimHost n2 = cluster.hosts.get(1);
 
     private void restrictTo(String... nodes) {
-        cluster.operate(operations -> new Change(
-                PackageRecords.DEFINITIONS.writeAt(0, SimCluster.NAME, Definitions.restrictedTo(List.of(nodes)))));
+        cluster.operate(operations -> new Change(PackageRecords.DEFINITIONS.writeAt(
+                0, SimCluster.NAME, Definitions.restricted(PackageDefinition.DEFAULT, List.of(nodes)))));
         cluster.run(20);
     }
 

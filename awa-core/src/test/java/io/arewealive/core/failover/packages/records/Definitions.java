@@ -1,9 +1,7 @@
 package io.arewealive.core.failover.packages.records;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Definitions for tests. */
 public final class Definitions {
@@ -19,25 +17,25 @@ public final class Definitions {
                 String.join(",", how.apart())));
     }
 
-    public static PackageDefinition restrictedTo(List<String> nodes) {
-        Duration limit = Duration.ofSeconds(3);
+    /** Returns a copy for these nodes only. Operators can define that just for addresses, which the simulation does not run. */
+    public static PackageDefinition restricted(PackageDefinition base, List<String> nodes) {
         return new PackageDefinition(
-                limit,
-                limit,
-                limit,
-                limit,
+                base.start(),
+                base.stop(),
+                base.status(),
+                base.pace(),
+                base.prefer(),
+                base.failback(),
+                base.restarts(),
+                base.addresses(),
+                base.scripted(),
                 nodes,
-                false,
-                RestartLimit.NONE,
-                List.of(),
-                true,
-                nodes,
-                PlacementConstraints.NONE,
-                false,
-                false,
-                false,
-                false,
-                false,
-                Optional.empty());
+                base.constraints(),
+                base.freezes(),
+                base.fences(),
+                base.watchdog(),
+                base.agentsFirst(),
+                base.ignoresLink(),
+                base.ping());
     }
 }
