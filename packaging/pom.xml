@@ -226,7 +226,7 @@
     <profile>
       <id>netns</id>
       <properties>
-        <!-- Or container. -->
+        <!-- Or another script of src/test. -->
         <test.script>run</test.script>
       </properties>
       <build>
