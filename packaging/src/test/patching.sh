@@ -97,3 +97,9 @@ read -r fed <&7
 [[ $fed = .* && $fed != *V* ]] || fail "the watchdog has received: $fed"
 expect db-2 'awa package status || true' '^stuck +blocked +db-1'
 on db-2 '! awa events | grep "stuck is stopped"'
+
+step 'a database that Debian starts at boot is a warning, although its unit is disabled'
+on db-2 'pg_createcluster 15 main && systemctl disable postgresql@15-main && systemctl daemon-reload' >/dev/null
+on db-2 'echo "resource_1 = systemd:postgresql@15-main" >/etc/awa/packages/debian.properties'
+expect db-2 'awa doctor || true' 'with postgresql.service.*start.conf'
+on db-2 'echo manual >/etc/postgresql/15/main/start.conf && systemctl daemon-reload && ! awa doctor | grep start.conf'

@@ -29,6 +29,7 @@ for host in "${hosts[@]}"; do
   on "$host" "set -e; $recipe" >"$work/output" 2>&1 || fail "$(cat "$work/output")"
   all_healthy
 done
+programs_run db-1
 expect db-1 'awa doctor || true' 'shares the mounts of the host'
 expect db-1 'echo "resource_1 = systemd:sight" >typo.properties; ! awa package init typo.properties' 'systemd cannot load it'
 on db-1 'awa package init /etc/awa/packages/site.properties'
@@ -120,8 +121,27 @@ await 'the suite' on db-1 'systemctl is-active export && awa package status | gr
 expect db-1 'awa package delete suite --timeout 1m && systemctl is-active export "my\x2dpart" door.socket | xargs' '^inactive inactive inactive$'
 expect db-1 'awa events | grep -c "suite.*not stopped" || true' '^0$'
 
-step 'a unit in two packages is a warning'
-on db-1 'echo "resource_1 = systemd:door.service" >/etc/awa/packages/gate.properties'
-expect db-1 'awa doctor || true' 'systemd:door is also in the package suite'
-expect db-1 'awa package init /etc/awa/packages/gate.properties 2>&1' 'systemd:door is also in the package suite'
+step 'a socket that the unit does not require stops and starts with it'
+printf '[Socket]\nListenStream=/run/gate\n[Install]\nWantedBy=sockets.target\n' >"$units/gate.socket"
+printf '[Service]\nExecStart=sleep infinity\n' >"$units/gate.service"
+on db-1 'systemctl enable --now gate.socket && echo "resource_1 = systemd:gate" >/etc/awa/packages/gate.properties'
+expect db-1 'awa package init /etc/awa/packages/gate.properties 2>&1' 'gate.socket starts at boot'
+await 'the gate' on db-1 'awa package status | grep -E "^gate +running"'
+on db-1 'awa package stop gate'
+await 'the stop' on db-1 'awa package status | grep -E "^gate +halted"'
+on db-1 '! systemctl is-active gate.socket && awa package run gate'
+await 'the socket' on db-1 'systemctl is-active gate.socket && awa package status | grep -E "^gate +running"'
+
+step 'the later of two packages with one unit waits'
+invocation=$(on db-1 'systemctl show -P InvocationID gate')
+on db-1 'echo "resource_1 = systemd:gate.service" >/etc/awa/packages/entry.properties'
+expect db-1 'awa doctor || true' 'systemd:gate is also in the package entry'
+expect db-1 'awa package init /etc/awa/packages/entry.properties 2>&1' 'systemd:gate is also in the package gate'
+await 'the problem' on db-2 'awa status | grep "systemd:gate belongs to the package gate"'
+expect db-1 'awa package delete entry --timeout 1m && systemctl is-active gate && systemctl show -P InvocationID gate' "$invocation"
 on db-1 'awa package delete gate --timeout 1m'
+
+step 'a mount from fstab is a warning, unless it has noauto'
+on db-1 'echo "resource_1 = systemd:srv-disk.mount" >/etc/awa/packages/disk.properties'
+expect db-1 'echo tmpfs /srv/disk tmpfs defaults >/etc/fstab && systemctl daemon-reload; awa doctor || true' 'local-fs.target.*noauto'
+on db-1 'echo tmpfs /srv/disk tmpfs noauto >/etc/fstab && systemctl daemon-reload && ! awa doctor | grep noauto'
