@@ -59,7 +59,8 @@ final class OperationProblems {
                         .filter(window -> !window.wholeCluster())
                         .isPresent())
                 .orElse(null);
-        if (holder == null || !isActive(view) || view.isLost(holder.id())) {
+        boolean runs = view.report().filter(report -> report.state().isRunning()).isPresent();
+        if (holder == null || !runs || !isActive(view) || view.isLost(holder.id())) {
             return Optional.empty();
         }
         Destinations destinations = destinations(view);
