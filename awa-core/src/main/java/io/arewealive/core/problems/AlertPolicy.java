@@ -136,8 +136,12 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
                     HOOK_FAILED,
                     FENCE_UNAVAILABLE,
                     PACKAGE_NOT_RECORDED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, Topic.NONE);
-            case NOT_JOINED, FORMATION_WAITS, MESSAGES_REFUSED, DATABASE_BEHIND, RECEIVER_FAILED, PACKAGE_ADDRESS_IMPAIRED ->
-                new AlertPolicy(Source.NODE, Hold.RESTART, Mute.NODE, Topic.NONE);
+            case NOT_JOINED,
+                    FORMATION_WAITS,
+                    MESSAGES_REFUSED,
+                    DATABASE_BEHIND,
+                    RECEIVER_FAILED,
+                    PACKAGE_ADDRESS_IMPAIRED -> new AlertPolicy(Source.NODE, Hold.RESTART, Mute.NODE, Topic.NONE);
             case PACKAGE_UNUSABLE -> new AlertPolicy(Source.NODE, Hold.RESTART, Mute.PACKAGE, Topic.NONE);
             case SCHEDULES_DIFFER -> new AlertPolicy(Source.NODE, Hold.DEPLOYMENT, Mute.NODE, Topic.NONE);
             case TASKS_NOT_STARTED, TASK_SKIPPED, TASK_UNPROTECTED ->

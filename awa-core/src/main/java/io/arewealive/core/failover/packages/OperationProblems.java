@@ -59,7 +59,8 @@ final class OperationProblems {
                         .filter(window -> !window.wholeCluster())
                         .isPresent())
                 .orElse(null);
-        boolean runs = view.report().filter(report -> report.state().isRunning()).isPresent();
+        boolean runs =
+                view.report().filter(report -> report.state().isRunning()).isPresent();
         if (holder == null || !runs || !isActive(view) || view.isLost(holder.id())) {
             return Optional.empty();
         }
