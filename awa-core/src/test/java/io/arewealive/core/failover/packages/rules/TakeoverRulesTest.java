@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.packages.rules;
 
-import io.arewealive.core.consensus.keyvalue.Lease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
