@@ -96,6 +96,13 @@ class RepairsIT {
                             .orElse("")
                             .contains("not restarted: a stop"));
             assertEquals(List.of("stop", "start", "stop"), log());
+
+            a.monitoring().start("web");
+            awaiting()
+                    .until(
+                            () -> ServicesIT.shown(a, "web").map(ServiceStatus::code),
+                            Optional.of(StateCode.RUNNING)::equals);
+            assertEquals(List.of(), problems(a));
         }
     }
 

@@ -1,11 +1,11 @@
 package io.arewealive.core.fleet.command;
 
-import io.arewealive.core.fleet.service.NodeNames;
 import io.arewealive.check.CheckSeal;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.fleet.operation.CheckOperations;
 import io.arewealive.core.fleet.operation.CheckOperations.Silence;
 import io.arewealive.core.fleet.operation.TargetSelection;
+import io.arewealive.core.fleet.service.NodeNames;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.remedy.Remedies;
@@ -51,7 +51,10 @@ record CheckCommands(CheckOperations operations) {
             Duration interval = Units.duration(
                     CommandRequest.text(request.command(), "interval").orElse("1m"));
             Collection<ScheduledCheck> scheduled = operations.schedule(checks, seals(request.command()), interval);
-            return HeartbeatJson.done((scheduled.stream().allMatch(each -> each.nodes().equals(NodeNames.ALL)) ? "all nodes run " : "the selected nodes run ")
+            return HeartbeatJson.done((scheduled.stream()
+                                    .allMatch(each -> each.nodes().equals(NodeNames.ALL))
+                            ? "all nodes run "
+                            : "the selected nodes run ")
                     + checks.keySet().stream().sorted().collect(Collectors.joining(", ")) + " every "
                     + Units.format(interval)
                     + scheduled.stream()

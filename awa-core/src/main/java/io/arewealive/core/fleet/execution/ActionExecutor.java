@@ -302,6 +302,9 @@ public final class ActionExecutor {
         if (changes || !next.equals(desired)) { // the node that monitors it notices this write and probes it at once
             writes.add(records.desiredStateWrite(key, next));
         }
+        if (next.stopped() && records.restarts(key).isPresent()) { // its warning would return with the next start
+            writes.add(new KvWrite.Unset(ServiceRecords.RESTARTS.key(key)));
+        }
         // Last: a snapshot may end within a transaction, and must contain the action or the new role.
         writes.add(ActionRecords.ACTIONS.deleteAt(revision(records, action), ActionRecords.name(action.id())));
         submit(action.id(), writes, notices);
