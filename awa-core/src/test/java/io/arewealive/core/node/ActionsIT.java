@@ -239,7 +239,8 @@ class ActionsIT {
                         "demote db1",
                         "promote db2",
                         "stop db1",
-                        "start db1"),
+                        "start db1",
+                        "demote db1"),
                 done("db1", "db2", "db3"));
         for (Awa node : List.of(a, b)) {
             awaiting().until(() -> await(node, "db2", StateCode.RUNNING).role().equals("master"));

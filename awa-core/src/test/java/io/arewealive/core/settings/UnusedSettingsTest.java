@@ -30,6 +30,7 @@ class UnusedSettingsTest {
                 "disk | path=/;most=90 | max",
                 "disk | min=10 | min",
                 "inodes | min=10 | ",
+                "tcp | port=80;expect=OK # banner;start=\"systemctl start x\" | expect,start",
                 "http | url=http://127.0.0.1/;expect=\"Welcome\" | expect",
                 "tcp | port=80;package=db;repair=restart;restart=true | repair,restart",
                 "tcp | port=80;host=db.test;stop=/opt/db/stop | stop",

@@ -59,6 +59,10 @@ public record Action(
         return options.isRepair() || (progress.attempt() > 1 && order.type().expectsRunning());
     }
 
+    boolean wasRefused() {
+        return isStuck() && progress.assignment().isEmpty();
+    }
+
     /** Returns whether it is a promote that has begun. Even a failed attempt may have made its service a master. */
     boolean mayHavePromoted() {
         return order.type() == ActionType.PROMOTE && progress.assignment().isPresent();

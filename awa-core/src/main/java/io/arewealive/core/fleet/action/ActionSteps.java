@@ -16,8 +16,9 @@ import java.util.function.Predicate;
  *
  * @param target its definition on the node that runs the action
  * @param isServing tells by its key whether another target is stored as serving
+ * @param isDemoted whether an action has made it a replica, although its settings make it the master
  */
-public record ActionSteps(ServiceDefinition target, Predicate<String> isServing) {
+public record ActionSteps(ServiceDefinition target, Predicate<String> isServing, boolean isDemoted) {
 
     /** An error may come from a daemon that drains, which would block the start, or from a proxy, which never falls silent. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
@@ -72,9 +73,20 @@ public record ActionSteps(ServiceDefinition target, Predicate<String> isServing)
                                 Observation::serves,
                                 nanos + target.actionTimeout().toNanos(),
                                 (last, end) -> last.serves()
-                                        ? Step.DONE
+                                        ? restoreRole()
                                         : Step.failed(
                                                 "its command succeeded, but it does not respond: " + last.text())));
+    }
+
+    /** A daemon such as Redis starts with the role in its own configuration, and would be a second master. */
+    private Step restoreRole() {
+        return isDemoted && target.actions().containsKey(ActionType.DEMOTE.word())
+                ? new Step.Run(
+                        ActionType.DEMOTE,
+                        (failure, nanos) -> failure.map(why -> Step.failed(
+                                        "it runs, but may be a second master, because demote has failed: " + why))
+                                .orElse(Step.DONE))
+                : Step.DONE;
     }
 
     /**

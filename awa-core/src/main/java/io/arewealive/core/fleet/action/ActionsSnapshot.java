@@ -117,7 +117,7 @@ public record ActionsSnapshot(
     }
 
     /**
-     * Returns an action beside which a service must not be repaired: its own, unless that only waits for a condition; a change of roles in its group;
+     * Returns an action beside which a service must not be repaired: its own, unless that only waits for a condition or was refused; a change of roles in its group;
      * or a requested one that is running in its cluster.
      */
     public Optional<Action> openOnGroup(String key) {
@@ -125,6 +125,8 @@ public record ActionsSnapshot(
         return actions.values().stream()
                 .filter(action -> !action.is(ActionState.WAITING)
                         || action.when().stream().allMatch(this::isFulfilled))
+                .filter(action ->
+                        !action.wasRefused() || action.order().type().role().isPresent())
                 .filter(action -> action.order().key().equals(key)
                         || (rules.isSameGroup(key, action.order().key())
                                 && (action.order().type().role().isPresent()

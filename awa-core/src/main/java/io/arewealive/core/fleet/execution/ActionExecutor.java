@@ -20,6 +20,7 @@ import io.arewealive.core.fleet.rules.RepairRules;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.ServiceAction;
 import io.arewealive.core.fleet.service.ServiceDefinition;
+import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
@@ -202,7 +203,12 @@ public final class ActionExecutor {
 
     private CompletableFuture<Optional<String>> start(
             Action action, ActionAttempt step, ServiceDefinition definition, Map<String, String> environment) {
-        var steps = new ActionSteps(definition, this::isServing);
+        boolean isDemoted = definition.info().role().equals(ServiceInfo.MASTER)
+                && RegistrySnapshot.of(context.records().snapshot())
+                        .desiredState(definition.key())
+                        .role()
+                        .equals(Optional.of(ServiceInfo.SLAVE));
+        var steps = new ActionSteps(definition, this::isServing, isDemoted);
         Step first;
         if (!action.options().isRepair()) {
             first = steps.of(action.order(), context.nanos().getAsLong());

@@ -30,6 +30,9 @@ final class JdbcProbe implements ObservingProbe {
     /** The error of MySQL and MariaDB for too many connections. It comes before the handshake, and so without an SQL state. */
     private static final int TOO_MANY_CONNECTIONS = 1040;
 
+    /** The class of SQL states for a missing right or table, which no restart brings back. */
+    private static final String ACCESS_RULE_VIOLATION = "42";
+
     private final String url;
     private final Properties login = new Properties();
     private final String query;
@@ -92,11 +95,12 @@ final class JdbcProbe implements ObservingProbe {
                 statement.execute(query);
                 return Observation.HEALTHY;
             } catch (SQLException e) {
+                boolean isOfStatement = String.valueOf(e.getSQLState()).startsWith(ACCESS_RULE_VIOLATION);
                 return Observation.of(
                         StateCode.STATEMENT_FAILED,
                         String.valueOf(e.getMessage()),
                         Presence.ANSWERING,
-                        Evidence.RESTART);
+                        isOfStatement ? Evidence.ACTION : Evidence.RESTART);
             }
         } catch (SQLException e) {
             if (isRefusalOfServer(e)) {

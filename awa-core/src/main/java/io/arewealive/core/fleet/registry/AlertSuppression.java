@@ -20,12 +20,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Determines why a problem of a service causes no alert. */
 public final class AlertSuppression {
 
     private static final Duration REBOOT = Duration.ofMinutes(2);
+
+    /** A host that shuts down may stop its services this long before its node. */
+    private static final Duration SHUTDOWN = Duration.ofSeconds(10);
+
     private static final Set<Presence> ANSWERS = Set.of(Presence.SERVING, Presence.ANSWERING, Presence.REFUSED);
 
     private AlertSuppression() {}
@@ -52,8 +57,8 @@ public final class AlertSuppression {
                                 .filter(node ->
                                         node.name().equals(LocalCheck.of(key).node()))
                                 .findFirst()
-                                .flatMap(AlertSuppression::cause)
-                        : node(host, snapshot, status, now).or(() -> probers(key, host, snapshot, status)));
+                                .flatMap(node -> cause(node, key, snapshot))
+                        : node(key, host, snapshot, status, now).or(() -> probers(key, host, snapshot, status)));
     }
 
     /** Returns why a target need not run now. */
@@ -131,12 +136,14 @@ public final class AlertSuppression {
     }
 
     /** Returns the cause if every node on the host is known to be away or in maintenance. */
-    private static Optional<String> node(String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
+    private static Optional<String> node(
+            String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
         List<NodeStatus> nodes = status.nodes().stream()
                 .filter(node -> ServiceHosts.isOf(node, host))
                 .toList();
-        List<String> causes =
-                nodes.stream().flatMap(node -> cause(node).stream()).toList();
+        List<String> causes = nodes.stream()
+                .flatMap(node -> cause(node, key, snapshot).stream())
+                .toList();
         boolean isOnlyAwaStopped =
                 nodes.stream().anyMatch(node -> isLongStopped(node, now)) && answers(host, snapshot, status);
         return causes.size() == nodes.size() && !isOnlyAwaStopped
@@ -164,7 +171,7 @@ public final class AlertSuppression {
                 .anyMatch(record -> record.info().host().equalsIgnoreCase(host) && ANSWERS.contains(record.presence()));
     }
 
-    /** Returns the cause if all nodes that have the service are in maintenance, and either it is local to them, or none of them probes it. */
+    /** Returns the cause if all nodes that have a service are in maintenance and none probes it, or if it is local to nodes that are in maintenance or lost. */
     private static Optional<String> probers(String key, String host, RegistrySnapshot snapshot, ClusterStatus status) {
 
         List<NodeStatus> nodes = status.nodes().stream()
@@ -174,18 +181,24 @@ public final class AlertSuppression {
                         .filter(prober -> prober.services().contains(key))
                         .isPresent())
                 .toList();
-        return nodes.stream()
-                        .allMatch(node -> node.maintenance().isPresent()
-                                && (ServiceHosts.isLoopback(host) || node.state() != NodeState.ONLINE))
-                ? nodes.stream().findFirst().flatMap(AlertSuppression::cause)
+        Predicate<NodeStatus> explains = node -> ServiceHosts.isLoopback(host)
+                ? node.maintenance().isPresent() || node.state() == NodeState.OFFLINE
+                : node.maintenance().isPresent() && node.state() != NodeState.ONLINE;
+        return nodes.stream().allMatch(explains)
+                ? nodes.stream().findFirst().flatMap(node -> cause(node, key, snapshot))
                 : Optional.empty();
     }
 
-    private static Optional<String> cause(NodeStatus node) {
+    /** The absence of a node explains no failure that has alarmed before it. That alert would otherwise be cleared without a recovery. */
+    private static Optional<String> cause(NodeStatus node, String key, RegistrySnapshot snapshot) {
         if (node.maintenance().isPresent()) {
             return Optional.of(node.name() + " is in maintenance");
         }
-        return node.state() == NodeState.ONLINE || node.state() == NodeState.UNKNOWN
+        boolean hasFailedBefore = snapshot.state(key)
+                .filter(record -> record.code() != StateCode.RUNNING && !record.suppressed())
+                .filter(record -> record.since().plus(SHUTDOWN).isBefore(node.since()))
+                .isPresent();
+        return hasFailedBefore || node.state() == NodeState.ONLINE || node.state() == NodeState.UNKNOWN
                 ? Optional.empty()
                 : Optional.of(node.state().describe(node.name()));
     }

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ActionStepsTest {
     private final List<String> log = new ArrayList<>();
+    private boolean isDemoted;
     private long nanos;
 
     /** Executes steps in virtual time. The probes find these presences in turn, and then the last one again. */
@@ -34,10 +35,10 @@ class ActionStepsTest {
                 Level.SERVICES,
                 Service.named("web"),
                 (now, timeout) -> Finding.RUNNING,
-                Map.of("start", unused, "stop", unused),
+                Map.of("start", unused, "stop", unused, "demote", unused),
                 Duration.ofMinutes(5));
         Deque<String> results = new ArrayDeque<>(List.of(presences.split(" ", -1)));
-        Step step = first.apply(new ActionSteps(target, key -> false));
+        Step step = first.apply(new ActionSteps(target, key -> false, isDemoted));
         while (!(step instanceof Step.End end)) {
             if (step instanceof Step.Observe observe) {
                 Presence presence = Presence.valueOf(results.size() > 1 ? results.remove() : results.element());
@@ -79,6 +80,14 @@ class ActionStepsTest {
         var order = new ActionOrder(Level.SERVICES, type, "web");
 
         assertEquals(expected, execute(steps -> steps.of(order, 0), stopFails, presences));
+    }
+
+    @Test
+    void formerMasterIsDemotedAgainAfterItsStart() {
+        var order = new ActionOrder(Level.SERVICES, ActionType.START, "web");
+        isDemoted = true;
+
+        assertEquals("start at 0; demote at 0; done", execute(steps -> steps.of(order, 0), false, "REFUSED SERVING"));
     }
 
     @Test

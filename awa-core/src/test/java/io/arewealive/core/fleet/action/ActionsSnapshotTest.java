@@ -100,6 +100,16 @@ class ActionsSnapshotTest {
     }
 
     @Test
+    void actionThatWasRefusedPreventsNoRepair() {
+        add(order("stop", "web"), Optional.empty(), OptionalLong.empty(), ActionOptions.DEFAULT);
+        assertTrue(snapshot().openOnGroup("service/web").isPresent());
+
+        actions.replaceAll((id, action) -> action.refused("its node is away", now));
+
+        assertEquals(Optional.empty(), snapshot().openOnGroup("service/web"));
+    }
+
+    @Test
     @Tag("H10")
     void nodeOnHostOfServiceRunsAction() {
         add(order("start", "web"), Optional.empty(), OptionalLong.empty(), ActionOptions.DEFAULT);

@@ -256,6 +256,9 @@ class ProbesIT {
 
             assertEquals("ANSWERING NONE", observe(Map.of("probe", "jdbc", "url", database.url() + "?user=crowd")));
             assertEquals("ANSWERING RESTART", observe(settings));
+            assertEquals(
+                    "ANSWERING ACTION",
+                    observe(Map.of("probe", "jdbc", "url", database.url() + "?user=awa", "query", "TABLE missing")));
             database.stop();
             assertEquals("REFUSED RESTART", observe(settings));
         }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,25 +36,13 @@ class AlertSuppressionTest {
             NodeState state, String reason, int seconds, Presence ofOtherService, boolean isMuted) {
         NodeStatus away = Statuses.node("db-2", state, reason);
         NodeStatus online = Statuses.node("db-1", NodeState.ONLINE, "");
-        var states =
-                new TreeMap<>(Map.of("service/web", onHost(Presence.SILENT), "service/ssh", onHost(ofOtherService)));
-        var prober = new Prober(
-                online.id(),
-                "db-1",
-                Instant.EPOCH,
-                states.navigableKeySet(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                Optional.empty(),
-                Optional.empty());
-        var records = new RegistrySnapshot(
-                states,
-                new TreeMap<>(),
-                new TreeMap<>(Map.of(online.id().toString(), stored(prober))),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                Map.of());
+        RegistrySnapshot records = records(
+                Map.of(
+                        "service/web",
+                        state("db-2", Presence.SILENT, away.since()),
+                        "service/ssh",
+                        state("db-2", ofOtherService, away.since())),
+                online);
 
         Optional<String> cause = AlertSuppression.findCause(
                 "service/web",
@@ -65,11 +54,56 @@ class AlertSuppressionTest {
         assertEquals(isMuted, cause.isPresent());
     }
 
-    private static StoredRecord<ServiceRecord> onHost(Presence presence) {
-        return stored(new ServiceRecord(
-                new ServiceInfo("tcp", "tcp", "na", "", "db-2"),
-                presence == Presence.SERVING ? StateCode.RUNNING : StateCode.SILENT,
+    @ParameterizedTest
+    @CsvSource({
+        "db-2, LEFT, SILENT, 5, true",
+        "db-2, LEFT, SILENT, 60, false",
+        "127.0.0.1, OFFLINE, SERVING, 60, true",
+        "127.0.0.1, OFFLINE, SILENT, 60, false",
+        "127.0.0.1, LEFT, SERVING, 60, false",
+        "10.0.0.9, OFFLINE, SERVING, 60, false"
+    })
+    void absentNodeExplainsItsOwnServicesUnlessTheyHadFailedBefore(
+            String host, NodeState state, Presence presence, int secondsBefore, boolean isMuted) {
+        NodeStatus away = Statuses.node("db-2", state, "");
+        RegistrySnapshot records =
+                records(Map.of("service/web", state(host, presence, away.since().minusSeconds(secondsBefore))), away);
+
+        Optional<String> cause = AlertSuppression.findCause(
+                "service/web",
+                host,
+                records,
+                Statuses.cluster(List.of(Statuses.node("db-1", NodeState.ONLINE, ""), away)),
+                away.since());
+
+        assertEquals(isMuted, cause.isPresent());
+    }
+
+    private static RegistrySnapshot records(Map<String, StoredRecord<ServiceRecord>> states, NodeStatus node) {
+        var prober = new Prober(
+                node.id(),
+                node.name(),
                 Instant.EPOCH,
+                new TreeSet<>(states.keySet()),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty());
+        return new RegistrySnapshot(
+                new TreeMap<>(states),
+                new TreeMap<>(),
+                new TreeMap<>(Map.of(node.id().toString(), stored(prober))),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                Map.of());
+    }
+
+    private static StoredRecord<ServiceRecord> state(String host, Presence presence, Instant since) {
+        return stored(new ServiceRecord(
+                new ServiceInfo("tcp", "tcp", "na", "", host),
+                presence == Presence.SERVING ? StateCode.RUNNING : StateCode.SILENT,
+                since,
                 Optional.empty(),
                 Optional.empty(),
                 false,
