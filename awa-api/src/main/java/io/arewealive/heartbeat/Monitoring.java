@@ -122,6 +122,11 @@ public interface Monitoring {
         throw unsupported();
     }
 
+    /** Stops monitoring a service that was added for all nodes, or forgets one that no node has any longer, with its role. */
+    default void deleteService(String service) {
+        throw unsupported();
+    }
+
     /** Ends the schedule of a check on all nodes, and deletes its results. */
     default void unscheduleCheck(String check) {
         throw unsupported();

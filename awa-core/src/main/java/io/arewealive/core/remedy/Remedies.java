@@ -163,9 +163,7 @@ public final class Remedies {
     }
 
     public static Remedy deleteService(String service) {
-        return write(
-                "awa services delete " + service,
-                "command(" + quoted("{level:'services',command:{action:'delete',group:'" + service + "'}}") + ")");
+        return write("awa services delete " + service, "monitoring().deleteService(" + quoted(service) + ")");
     }
 
     public static Remedy promote(String service) {

@@ -242,7 +242,7 @@ class RepairsIT {
             assertEquals(List.of("db1 slave", "db2 master"), roles(a));
             assertTrue(a.command("{level:'services',command:{action:'promote',group:'db1'}}")
                     .contains("db2 is the master"));
-            a.command("{level:'services',command:{action:'delete',group:'db2'}}");
+            a.monitoring().deleteService("db2");
             awaiting().until(() -> roles(a).equals(List.of("db1 slave")));
         }
     }

@@ -114,6 +114,11 @@ public record CoreMonitoring(Registries registries, OperationContext operations,
     }
 
     @Override
+    public void deleteService(String service) {
+        run(() -> new ServiceOperations(operations).delete(service));
+    }
+
+    @Override
     public void unscheduleCheck(String check) {
         run(() -> new CheckOperations(operations).unschedule(check));
     }

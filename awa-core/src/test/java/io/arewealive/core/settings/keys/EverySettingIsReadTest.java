@@ -99,7 +99,7 @@ class EverySettingIsReadTest {
             // of the key
             String last = key.substring(name + 4 + 1);
             return ActionType.find(last).isPresent()
-                    ? code.contains("find(type.word())")
+                    ? code.contains("service.find(action)")
                     : read.contains(last) || code.contains("Limits.find(settings, \"" + last + '"');
         }
         return name < 0
