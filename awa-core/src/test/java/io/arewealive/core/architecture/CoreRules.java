@@ -243,6 +243,7 @@ record CoreRules(String root) {
                 "InstanceProblems", // which instances count
                 "LeaseLosses", // whether a loss was planned when it happened
                 "MaintenanceNotices",
+                "OperationProblems", // whether a node is drained
                 "PackageProblems", // the notices of packages
                 "StatusProblems", // whether other nodes are expected
                 "VacantLeaderships"); // which candidates can be elected
