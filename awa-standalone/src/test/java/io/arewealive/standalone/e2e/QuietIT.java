@@ -174,6 +174,7 @@ class QuietIT {
     void showsStatusOfOtherNodesOrLastNodeTable() throws Exception {
         box(1).kill9();
         box(3).kill9();
+        awaitState(box(2), "db-1", "offline");
         Files.writeString(box(3).data().resolve("identity"), "rubbish");
         try (Stream<Path> log = Files.list(box(3).data().resolve("log"))) {
             for (Path file : log.toList()) {
