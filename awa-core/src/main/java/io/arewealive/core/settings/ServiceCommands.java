@@ -42,7 +42,7 @@ public record ServiceCommands(ServiceSettings service) {
         return commands;
     }
 
-    /** Returns the names of the actions that act on the host of this node. Those of a machine act on that machine. */
+    /** Returns the names of the actions that act on the host of this node. */
     public Set<String> localActions() {
         Set<String> local = new TreeSet<>();
         byAction().forEach((action, line) -> {

@@ -35,7 +35,7 @@ record BootWarnings(String unit, List<String> properties, Set<String> agents) {
         return warnings;
     }
 
-    /** A generator creates such links anew at each boot, so {@code systemctl disable} does not help. */
+    /** A generator creates such links again at each boot, so {@code systemctl disable} does not help. */
     private boolean isGenerated() {
         return properties.contains("UnitFileState=enabled-runtime") || properties.contains("UnitFileState=generated");
     }
