@@ -31,10 +31,7 @@ public record ActionSteps(ServiceDefinition target, Predicate<String> isServing,
     /** Returns the first step. */
     public Step of(ActionOrder order, long nanos) {
         return switch (order.type()) {
-            case START ->
-                target.level() == Level.SERVICES
-                        ? new Step.Observe((found, now) -> found.serves() ? Step.DONE : start(ActionType.START))
-                        : start(ActionType.START);
+            case START -> target.level() == Level.SERVICES ? startUnlessServing(Step.DONE) : start(ActionType.START);
             case STOP, REMOVE -> stop(order.type(), this::isGone, Step.DONE);
             case RESTART -> restart();
             case PROMOTE ->
@@ -46,6 +43,13 @@ public record ActionSteps(ServiceDefinition target, Predicate<String> isServing,
         };
     }
 
+    /** The same after a failed attempt, which may have started a former master without demoting it. */
+    public Step ofRetry(ActionOrder order, long nanos) {
+        return order.type() == ActionType.START && target.level() == Level.SERVICES
+                ? startUnlessServing(restoreRole())
+                : of(order, nanos);
+    }
+
     /** Returns the first step of an automatic restart. Its request may have been delayed, so the failure is verified once more. */
     public Step ofRepair() {
         return new Step.Observe((found, nanos) ->
@@ -55,6 +59,10 @@ public record ActionSteps(ServiceDefinition target, Predicate<String> isServing,
     private static Step run(ActionType command, LongFunction<Step> next) {
         return new Step.Run(
                 command, (failure, nanos) -> failure.map(Step::failed).orElseGet(() -> next.apply(nanos)));
+    }
+
+    private Step startUnlessServing(Step ifServing) {
+        return new Step.Observe((found, now) -> found.serves() ? ifServing : start(ActionType.START));
     }
 
     private Step restart() {

@@ -193,25 +193,29 @@ public final class ActionExecutor {
 
     private void run(Action action, ActionAttempt step, RegistrySnapshot records) {
         long began = context.nanos().getAsLong();
-        var unused = definitions
-                .apply(action.order().key())
-                .map(definition -> start(action, step, definition, environment(action, definition, records)))
-                .orElseGet(() -> CompletableFuture.completedFuture(Optional.of(
-                        "this node no longer knows " + action.order().name())))
+        // As a stage of the future, an exception fails the attempt and releases its target.
+        var unused = CompletableFuture.completedFuture(action.order().key())
+                .thenCompose(key -> definitions
+                        .apply(key)
+                        .map(definition -> start(action, step, definition, records))
+                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.of(
+                                "this node no longer knows " + action.order().name()))))
+                .exceptionally(failure -> Optional.of("it has not begun: " + failure.getMessage()))
                 .thenAccept(problem -> ended(action, step, problem, began));
     }
 
     private CompletableFuture<Optional<String>> start(
-            Action action, ActionAttempt step, ServiceDefinition definition, Map<String, String> environment) {
+            Action action, ActionAttempt step, ServiceDefinition definition, RegistrySnapshot records) {
+        Map<String, String> environment = environment(action, definition, records);
         boolean isDemoted = definition.info().role().equals(ServiceInfo.MASTER)
-                && RegistrySnapshot.of(context.records().snapshot())
-                        .desiredState(definition.key())
-                        .role()
-                        .equals(Optional.of(ServiceInfo.SLAVE));
+                && records.desiredState(definition.key()).role().equals(Optional.of(ServiceInfo.SLAVE));
         var steps = new ActionSteps(definition, this::isServing, isDemoted);
         Step first;
         if (!action.options().isRepair()) {
-            first = steps.of(action.order(), context.nanos().getAsLong());
+            long now = context.nanos().getAsLong();
+            first = action.progress().problem().isPresent()
+                    ? steps.ofRetry(action.order(), now)
+                    : steps.of(action.order(), now);
         } else {
             var view = new FleetView(
                     context.records().snapshot(),

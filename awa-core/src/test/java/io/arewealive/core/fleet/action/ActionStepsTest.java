@@ -91,6 +91,22 @@ class ActionStepsTest {
     }
 
     @Test
+    void retryDemotesAFormerMasterThatTheFailedAttemptHasStarted() {
+        var order = new ActionOrder(Level.SERVICES, ActionType.START, "web");
+        isDemoted = true;
+
+        assertEquals("demote at 0; done", execute(steps -> steps.ofRetry(order, 0), false, "SERVING"));
+    }
+
+    @Test
+    void firstStartLeavesAFormerMasterAloneThatRuns() {
+        var order = new ActionOrder(Level.SERVICES, ActionType.START, "web");
+        isDemoted = true;
+
+        assertEquals("done", execute(steps -> steps.of(order, 0), false, "SERVING"));
+    }
+
+    @Test
     void repairLeavesAServiceAloneThatHasRecovered() {
         assertEquals("failed", execute(ActionSteps::ofRepair, false, "SERVING"));
     }
