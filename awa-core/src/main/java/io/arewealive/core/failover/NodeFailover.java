@@ -290,7 +290,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
                     .filter(guard -> !elections.isDone() || !schedules.isDone())
                     .ifPresent(this::updateRecipients);
             waitsForTurn = elections.isWaitingForTurn() || schedules.isWaitingForOthers();
-            long deadline = Math.min(locks.tick(), Math.min(elections.deadlineNanos(), schedules.deadlineNanos()));
+            long deadline = Math.min(locks.tick(), Math.min(elections.deadlineNanos(), jobs.deadlineNanos()));
             long latest = now() + (records.isComplete() ? MAX_WAIT_NANOS : RETRY_NANOS);
             dueNanos = Math.max(startNanos, Math.min(latest, Math.min(deadline, losses.tick())));
             long nanos = dueNanos - now();

@@ -63,6 +63,7 @@ class ClusterSimulationTest {
             Map.entry("view suspended", 50),
             Map.entry("voter lost while the status showed redundancy", 400),
             Map.entry("voters continue without the database", 34),
+            Map.entry("writes of jobs shared", 50),
             Map.entry("zone lost that was not essential", 50));
 
     private final Long replayed = Long.getLong("test.cluster.seed");

@@ -18,13 +18,15 @@ final class ExclusiveWork {
 
     private final World world;
     private final Map<Long, Holder> holders = new TreeMap<>();
-    private final Map<Instant, Run> runs = new HashMap<>();
+    private final Map<DueTime, Run> runs = new HashMap<>();
 
     private record Holder(SimProcess process, Epoch epoch, String name, long token, BooleanSupplier works) {
         boolean isWorking() {
             return process.isRunning() && works.getAsBoolean();
         }
     }
+
+    private record DueTime(String job, Instant time) {}
 
     /** @param nextAttempt the lowest number with which this due time may run again */
     private record Run(Epoch epoch, int nextAttempt) {}
@@ -81,7 +83,9 @@ final class ExclusiveWork {
     }
 
     void runs(SimHost host, JobDecision.Begin run, boolean mayRepeat) {
-        Run before = runs.put(run.due(), new Run(host.epoch, mayRepeat ? run.attempt() + 1 : Integer.MAX_VALUE));
+        Run before = runs.put(
+                new DueTime(run.name(), run.due()),
+                new Run(host.epoch, mayRepeat ? run.attempt() + 1 : Integer.MAX_VALUE));
         assertTrue(
                 before == null
                         || run.attempt() >= before.nextAttempt()

@@ -61,6 +61,10 @@ final class LeaseLedger {
                     .filter(any -> outcome.isDone())
                     .forEach(number -> confirmed(leases.get(number), sent));
         }
+        if (command instanceof Command.WriteEach shared) {
+            shared.writes().forEach(this::requested); // the outcome names no lease
+            return outcome -> {};
+        }
         List<KvWrite> writes = writesOf(command);
         Optional<KvWrite.Grant> grant = writes.stream()
                 .filter(KvWrite.Grant.class::isInstance)

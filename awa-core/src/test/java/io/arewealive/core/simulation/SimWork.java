@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
+import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
-import io.arewealive.core.failover.jobs.JobCommands;
+import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.failover.jobs.JobEntries;
+import io.arewealive.core.failover.jobs.JobWrites;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.core.failover.jobs.rules.ScheduleRules;
 import io.arewealive.core.failover.leadership.LeadershipCommands;
@@ -35,6 +38,7 @@ import java.util.function.Consumer;
 /** The exclusive work of a process. It evaluates the real rules whenever {@code NodeFailover} would. */
 final class SimWork {
     private static final List<String> LEADERSHIPS = List.of("a", "b");
+    private static final List<String> JOBS = List.of("job", "second job", "third job");
     private static final long MAX_STOP_NANOS = 170 * MILLI;
 
     final List<String> names = new ArrayList<>();
@@ -45,6 +49,7 @@ final class SimWork {
     private final ControllerContext context;
     private final LeadershipRules leaderships;
     private final ScheduleRules jobs;
+    private final JobWrites jobWrites;
     private final SimLocks locks;
     private final JobOptions options;
 
@@ -53,7 +58,7 @@ final class SimWork {
 
     boolean isClosed;
     int interruptions;
-    private long runToken;
+    private final Map<String, Long> runTokens = new HashMap<>();
     private long wakeNanos = Long.MAX_VALUE;
     private int immediateEvaluations;
 
@@ -66,6 +71,7 @@ final class SimWork {
         exitProof = process.host + "/" + context.incarnation();
         leaderships = new LeadershipRules(context.incarnation(), exitProof, world.timing);
         jobs = new ScheduleRules(context.incarnation(), exitProof, world.timing);
+        jobWrites = new JobWrites(this::submit, (outcome, number) -> jobs.written(number, outcome));
         options = Plan.any(random, JobOptions.DEFAULT, JobOptions.DEFAULT.withRerunIfLost());
     }
 
@@ -76,8 +82,8 @@ final class SimWork {
         }
         if (world.has(Plan.Work.JOBS, process.host)) {
             DueTimes times = DueTimes.of(Schedule.every(Duration.ofSeconds(2)), options);
-            jobs.enter("job", times, true, options, context.clusterTime());
-            names.add("job");
+            JOBS.forEach(name -> jobs.enter(name, times, true, options, context.clusterTime()));
+            names.addAll(JOBS);
         }
         if (world.has(Plan.Work.LOCKS, process.host)) {
             process.startThread(new LockClient(world, process, locks));
@@ -152,7 +158,9 @@ final class SimWork {
         jobs.leasesLostAt(node.keys().freshness().leasesLostAtNanos());
         jobs.decide(JobEntries.snapshot(records, node.status(), snapshot.quorum()), now(), context.clusterTime())
                 .forEach(this::execute);
-        long wait = Math.min(locks.tick(), Math.min(leaderships.deadlineNanos(), jobs.deadlineNanos())) - now();
+        jobWrites.flush(now());
+        long jobsDue = Math.min(jobs.deadlineNanos(), jobWrites.deadlineNanos());
+        long wait = Math.min(locks.tick(), Math.min(leaderships.deadlineNanos(), jobsDue)) - now();
         immediateEvaluations = wait <= 0 ? immediateEvaluations + 1 : 0;
         assertTrue(immediateEvaluations < 20, "busy loop in the rules");
         wakeAfter(process.host.trueNanos(Math.max(0, Math.min(wait, snapshot.complete() ? 10 * SECOND : 20 * MILLI))));
@@ -176,19 +184,24 @@ final class SimWork {
 
     private void execute(JobDecision decision) {
         if (decision instanceof JobDecision.Begin run) {
-            runToken = run.token();
+            runTokens.put(run.name(), run.token());
             world.work.runs(process.host, run, options.isRerunIfLost());
             begin(run.name(), run.token(), 0);
-            endRun(runToken, !world.haveFaultsEnded() && random.nextBoolean() ? 16 * SECOND : SECOND);
-        } else if (decision instanceof JobDecision.Interrupt) {
+            endRun(run.name(), !world.haveFaultsEnded() && random.nextBoolean() ? 16 * SECOND : SECOND);
+        } else if (decision instanceof JobDecision.Interrupt run) {
             interrupted("run");
-            endRun(runToken, MAX_STOP_NANOS);
+            endRun(run.name(), MAX_STOP_NANOS);
         } else if (decision instanceof JobDecision.Write write) {
-            Consumer<Outcome> then = outcome -> report(0, () -> jobs.written(write.number(), outcome));
-            context.store().submit(JobCommands.of(write), JobDecision.WRITE_TIMEOUT, then);
+            boolean mayShare = Protocols.allSupport(context.snapshot().get().status(), Protocol.SHARED_WRITES);
+            jobWrites.add(write, mayShare, now());
         } else {
             assertInstanceOf(JobDecision.Announce.class, decision);
         }
+    }
+
+    private void submit(Command command, Consumer<Outcome> then) {
+        world.trace.reached("writes of jobs shared", command instanceof Command.WriteEach);
+        context.store().submit(command, JobDecision.WRITE_TIMEOUT, outcome -> report(0, () -> then.accept(outcome)));
     }
 
     private void begin(String name, long token, long untilNanos) {
@@ -198,10 +211,11 @@ final class SimWork {
         world.work.begins(process, name, token, works);
     }
 
-    private void endRun(long token, long withinNanos) {
+    private void endRun(String job, long withinNanos) {
+        long token = runTokens.get(job);
         report(random.nextLong(withinNanos), () -> {
             if (active.remove(token) != null) {
-                jobs.ended("job", Optional.empty(), context.clusterTime());
+                jobs.ended(job, Optional.empty(), context.clusterTime());
             }
         });
     }

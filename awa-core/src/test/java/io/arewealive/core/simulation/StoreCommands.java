@@ -18,6 +18,9 @@ public final class StoreCommands {
             return state.apply(both.write(), context);
         } else if (command instanceof Command.ChangeLease change) {
             return state.changeLease(change.key(), change.revision(), change.millis(), context);
+        } else if (command instanceof Command.WriteEach shared) {
+            shared.writes().forEach(each -> apply(each, state, context));
+            return CommandResult.done(state.totals().revision());
         }
         assertInstanceOf(Command.Noop.class, command);
         return new CommandResult(CommandResult.Code.DONE, 0, 0, "");

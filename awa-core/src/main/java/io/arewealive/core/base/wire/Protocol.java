@@ -76,8 +76,11 @@ public final class Protocol {
     /** From this version on, a node knows the slow stops and failed starts of packages, and the ids of the nodes that they list. */
     public static final int PLANNED_OPERATIONS = 18;
 
+    /** From this version on, independent writes to the key-value store can share one command. */
+    public static final int SHARED_WRITES = 19;
+
     /** The version of this software. */
-    public static final int VERSION = 18;
+    public static final int VERSION = 19;
 
     private Protocol() {}
 }

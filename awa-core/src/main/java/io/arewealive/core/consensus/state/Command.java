@@ -104,9 +104,10 @@ public interface Command {
             case 46 -> new Noop();
             case 47 -> new RecordProgress(id(in), in.i64(), in.i64());
             case 48 -> new SetProtocol(id(in), in.i32());
-            case 49 -> new WriteAndPublish(KvCodec.read(in.u8(), in), in.list(MAX_EVENTS, ClusterEventDraft::read));
+            case 49 -> WriteAndPublish.readFields(in);
             case 50 -> new RaiseTokens(in.i64());
             case 51 -> new ChangeLease(in.text(KvKeys.MAX_BYTES), in.i64(), in.i64());
+            case 52 -> new WriteEach(in.list(WriteEach.MAX_WRITES, WriteAndPublish::readFields));
             case 80 -> new ExpireLease(in.i64(), in.i64());
             default -> throw new WireException("unknown command number " + number);
         };
@@ -427,9 +428,17 @@ public interface Command {
             events = List.copyOf(events);
         }
 
+        private static WriteAndPublish readFields(WireReader in) {
+            return new WriteAndPublish(KvCodec.read(in.u8(), in), in.list(MAX_EVENTS, ClusterEventDraft::read));
+        }
+
         @Override
         public void write(WireWriter out) {
-            KvCodec.write(out.u8(49), write);
+            writeFields(out.u8(49));
+        }
+
+        private void writeFields(WireWriter out) {
+            KvCodec.write(out, write);
             out.list(events, (w, notice) -> notice.write(w));
         }
 
@@ -450,6 +459,40 @@ public interface Command {
         @Override
         public int bytes() {
             return KvCodec.bytes(write);
+        }
+    }
+
+    /**
+     * Applies independent writes in their order. One whose condition is not met has no effect on the others. The result does not tell which were
+     * applied, so their authors must read that in the store.
+     */
+    record WriteEach(List<WriteAndPublish> writes) implements Command, OfNoNode {
+        public static final int MAX_WRITES = 64;
+
+        /** Copies the writes. */
+        public WriteEach {
+            writes = List.copyOf(writes);
+        }
+
+        @Override
+        public void write(WireWriter out) {
+            out.u8(52).list(writes, (w, each) -> each.writeFields(w));
+        }
+
+        @Override
+        public CommandResult apply(CommandContext context) {
+            writes.forEach(each -> each.apply(context));
+            return CommandResult.done(context.keyValueState().totals().revision());
+        }
+
+        @Override
+        public int protocol() {
+            return writes.stream().mapToInt(Command::protocol).reduce(Protocol.SHARED_WRITES, Math::max);
+        }
+
+        @Override
+        public int bytes() {
+            return writes.stream().mapToInt(Command::bytes).sum();
         }
     }
 

@@ -13,7 +13,7 @@ import io.arewealive.kv.KvWrite;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts the writes of the rules into commands. Each is a single log entry, including the event that reports it. */
+/** Converts the writes of the rules into commands. Each is atomic, including the event that reports it. */
 public final class JobCommands {
     private JobCommands() {}
 

@@ -4,8 +4,10 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.core.failover.jobs.rules.JobEntry;
 import io.arewealive.core.failover.jobs.rules.JobSnapshot;
@@ -44,6 +46,7 @@ public final class JobController {
     private final Supplier<Instant> clusterTime;
     private final LeaseLosses.Listener losses;
     private final JobThreads runs;
+    private final JobWrites writes;
     private volatile Map<String, String> conflicts = Map.of();
     private volatile boolean isClosing;
     private boolean isUnused = true;
@@ -68,6 +71,7 @@ public final class JobController {
         this.rulesThread = rulesThread;
         this.store = store;
         this.clusterTime = clusterTime;
+        this.writes = new JobWrites(this::submit, (outcome, number) -> rules.written(number, outcome));
         this.runs = new JobThreads(
                 threads,
                 (name, thrown) -> rulesThread.execute(() -> rules.ended(name, thrown, clusterTime.get())),
@@ -136,7 +140,7 @@ public final class JobController {
     public void evaluate(RecordSnapshot records, NodeSnapshot node, LeaseTiming timing) {
         boolean wasUnused = isUnused;
         isUnused = rules.isDone() && !JobRecords.existIn(records);
-        if (wasUnused && isUnused && rules.deadlineNanos() == Long.MAX_VALUE) {
+        if (wasUnused && isUnused && deadlineNanos() == Long.MAX_VALUE) {
             return;
         }
         JobSnapshot snapshot = JobEntries.snapshot(
@@ -144,27 +148,35 @@ public final class JobController {
         rules.setTiming(timing);
         rules.setRecordBytes(node.keys().view().totals().ownBytes());
         rules.leasesLostAt(node.keys().freshness().leasesLostAtNanos());
-        for (JobDecision decision : rules.decide(snapshot, threads.nowNanos(), clusterTime.get())) {
-            threads.reportingFailures("a step of a job", () -> execute(decision))
+        List<JobDecision> decisions = rules.decide(snapshot, threads.nowNanos(), clusterTime.get());
+        boolean mayShare = !decisions.isEmpty() && Protocols.allSupport(node.status(), Protocol.SHARED_WRITES);
+        for (JobDecision decision : decisions) {
+            threads.reportingFailures("a step of a job", () -> execute(decision, mayShare))
                     .run();
         }
+        writes.flush(threads.nowNanos());
         conflicts = rules.conflicts();
     }
 
+    /** Returns when {@link #evaluate} must be called again, even if nothing changes. Called on the thread of the rules. */
+    public long deadlineNanos() {
+        return Math.min(rules.deadlineNanos(), writes.deadlineNanos());
+    }
+
     /** The rules need an outcome for each write, because they limit the pending ones. */
-    private void submit(JobDecision.Write write) {
-        Consumer<Outcome> then = outcome -> rulesThread.execute(() -> rules.written(write.number(), outcome));
+    private void submit(Command command, Consumer<Outcome> written) {
+        Consumer<Outcome> then = outcome -> rulesThread.execute(() -> written.accept(outcome));
         try {
-            store.accept(JobCommands.of(write), then);
+            store.accept(command, then);
         } catch (RuntimeException | Error e) {
             then.accept(new Outcome.Unknown(CommandId.madeAt(0), e.toString()));
-            throw e;
+            threads.failed("a write of a job", e);
         }
     }
 
-    private void execute(JobDecision decision) {
+    private void execute(JobDecision decision, boolean mayShare) {
         if (decision instanceof JobDecision.Write write) {
-            submit(write);
+            add(write, mayShare);
         } else if (decision instanceof JobDecision.Begin begin) {
             runs.begin(begin.name(), begin);
             warnOnceOfManyRuns();
@@ -186,6 +198,16 @@ public final class JobController {
             LOG.info("node={} job {} ({}) {}", threads.node(), job.name(), job.schedule(), next);
         } else if (decision instanceof JobDecision.BrokenJob broken) {
             threads.failed("the search for the next due time of the job " + broken.name(), broken.cause());
+        }
+    }
+
+    private void add(JobDecision.Write write, boolean mayShare) {
+        try {
+            writes.add(write, mayShare, threads.nowNanos());
+        } catch (RuntimeException | Error e) { // its record cannot be encoded
+            rulesThread.execute(
+                    () -> rules.written(write.number(), new Outcome.Unknown(CommandId.madeAt(0), e.toString())));
+            throw e;
         }
     }
 

@@ -9,6 +9,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.fleet.probe.BackgroundThreads;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
@@ -157,14 +158,12 @@ public final class CheckService implements AutoCloseable {
         if (check.repairs().isEmpty() && check.nodes().equals(NodeNames.ALL)) {
             return;
         }
-        List<NodeStatus> nodes = context.snapshot().get().status().nodes();
-        for (NodeStatus node : nodes) {
-            if (node.protocol().orElse(Protocol.VERSION) < Protocol.TARGETED_CHECKS) {
-                throw new IllegalArgumentException("check " + check.name() + ": " + node.name()
-                        + " does not know the fields only-on and repairs; upgrade it first");
-            }
-        }
-        if (nodes.stream().map(NodeStatus::name).noneMatch(check.nodes()::contains)) {
+        ClusterStatus status = context.snapshot().get().status();
+        Protocols.findEarlier(status, Protocol.TARGETED_CHECKS).ifPresent(node -> {
+            throw new IllegalArgumentException("check " + check.name() + ": " + node.name()
+                    + " does not know the fields only-on and repairs; upgrade it first");
+        });
+        if (status.nodes().stream().map(NodeStatus::name).noneMatch(check.nodes()::contains)) {
             throw new IllegalArgumentException(
                     "check " + check.name() + ": only-on matches no node; the status lists all nodes");
         }

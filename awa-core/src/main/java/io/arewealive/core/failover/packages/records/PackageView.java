@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.packages.records;
 
 import io.arewealive.core.consensus.state.OfflineReason;
+import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.failover.leadership.LeadershipStates;
 import io.arewealive.core.failover.leadership.rules.Candidate;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
@@ -161,7 +162,7 @@ public final class PackageView {
 
     /** Returns whether no node is known to have an earlier version of the protocol. */
     public boolean allNodesSupport(int protocol) {
-        return status.nodes().stream().allMatch(row -> row.protocol().orElse(protocol) >= protocol);
+        return Protocols.allSupport(status, protocol);
     }
 
     public Optional<HeldLease> held() {

@@ -1,0 +1,95 @@
+package io.arewealive.core.failover.jobs;
+
+import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.failover.jobs.rules.JobDecision;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Submits the writes of jobs. Claims and ends of runs share commands, which is possible because the rules read their results in the records. While
+ * such a command is pending, further ones wait briefly for each other. Has no clock. Not thread-safe.
+ */
+public final class JobWrites {
+    /** A slow or lost command delays the next one by no more than this. */
+    private static final long MAX_WAIT_NANOS = Duration.ofMillis(50).toNanos();
+
+    private static final int MAX_BYTES = 128 * 1024;
+
+    private record Waiting(long number, Command command) {}
+
+    private final BiConsumer<Command, Consumer<Outcome>> store;
+    private final ObjLongConsumer<Outcome> written;
+    private final List<Waiting> waiting = new ArrayList<>();
+    private int waitingBytes;
+    private long dueNanos;
+    private int pending;
+
+    /**
+     * @param store submits a command, and reports its outcome exactly once, on the thread of this object
+     * @param written receives the outcome and the number of each write
+     */
+    public JobWrites(BiConsumer<Command, Consumer<Outcome>> store, ObjLongConsumer<Outcome> written) {
+        this.store = store;
+        this.written = written;
+    }
+
+    /**
+     * Submits a write, or keeps it for {@link #flush}.
+     *
+     * @param mayShare whether all nodes can read shared commands
+     */
+    public void add(JobDecision.Write write, boolean mayShare, long nowNanos) {
+        Command command = JobCommands.of(write);
+        if (!mayShare || !(write instanceof JobDecision.ClaimRun || write instanceof JobDecision.EndRun)) {
+            store.accept(command, outcome -> written.accept(outcome, write.number()));
+            return;
+        }
+        dueNanos = waiting.isEmpty() ? nowNanos + MAX_WAIT_NANOS : dueNanos;
+        waiting.add(new Waiting(write.number(), command));
+        waitingBytes += command.bytes();
+        if (waiting.size() == Command.WriteEach.MAX_WRITES || waitingBytes >= MAX_BYTES) {
+            submitWaiting();
+        }
+    }
+
+    /** Submits the kept writes, unless they should wait. Call it after each evaluation of the rules. */
+    public void flush(long nowNanos) {
+        if (!waiting.isEmpty() && (pending == 0 || nowNanos - dueNanos >= 0)) {
+            submitWaiting();
+        }
+    }
+
+    /** Returns when {@link #flush} must be called, even if no outcome arrives. */
+    public long deadlineNanos() {
+        return waiting.isEmpty() ? Long.MAX_VALUE : dueNanos;
+    }
+
+    private void submitWaiting() {
+        List<Waiting> taken = List.copyOf(waiting);
+        waiting.clear();
+        waitingBytes = 0;
+        pending++;
+        store.accept(together(taken), outcome -> {
+            pending--;
+            taken.forEach(each -> written.accept(outcome, each.number()));
+        });
+    }
+
+    private static Command together(List<Waiting> writes) {
+        return writes.size() == 1
+                ? writes.get(0).command()
+                : new Command.WriteEach(
+                        writes.stream().map(each -> withEvents(each.command())).toList());
+    }
+
+    private static Command.WriteAndPublish withEvents(Command command) {
+        return command instanceof Command.WriteAndPublish both
+                ? both
+                : new Command.WriteAndPublish(((Command.Write) command).write(), List.of());
+    }
+}
