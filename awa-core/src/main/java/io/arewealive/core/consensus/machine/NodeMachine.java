@@ -214,6 +214,7 @@ public final class NodeMachine {
         replication.checkDisk();
         replication.logRequests().tick();
         context.liveness().tick(now, lateNanos).forEach(presence::stateChanged);
+        duties.accompanyCommands();
         context.outbox().toRaft(new RaftInput.Tick());
         stepRaft();
         largeCluster.tick();

@@ -123,6 +123,11 @@ public final class CommandSubmissions implements MachinePart {
         return !pending.isEmpty();
     }
 
+    /** Returns whether a command has been passed to the log, which has not handled it yet. */
+    public boolean isProposing() {
+        return !byToken.isEmpty();
+    }
+
     public boolean isPending(CommandId id) {
         return pending.containsKey(id);
     }

@@ -39,7 +39,13 @@ public final class LeaderDuties implements MachinePart {
     private static final long INTERVAL_NANOS = Duration.ofMillis(250).toNanos();
     private static final long VOTER_CHANGE_PAUSE_NANOS = Duration.ofMillis(300).toNanos();
     private static final long VOTER_CHANGE_RETRY_NANOS = Duration.ofMillis(500).toNanos();
-    private static final long PROGRESS_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** Less than a second, so that the record of progress can accompany each write of a job that runs every second. */
+    private static final long PROGRESS_INTERVAL_NANOS = Duration.ofMillis(900).toNanos();
+
+    /** For how long a record of progress that is due waits for another command. */
+    private static final long PROGRESS_WAIT_NANOS = Duration.ofMillis(850).toNanos();
+
     private static final long FOLLOWER_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long LEAVING_NANOS = Duration.ofSeconds(10).toNanos();
@@ -177,9 +183,7 @@ public final class LeaderDuties implements MachinePart {
         pendingCommands.values().removeIf(id -> !submissions.isPending(id));
         pendingStarts.values().removeIf(id -> !submissions.isPending(id));
         context.state().table().view().nodes().forEach(this::updateNode);
-        if (nextProgressNanos - context.nanos() <= 0) {
-            nextProgressNanos = context.nanos() + PROGRESS_INTERVAL_NANOS;
-        }
+        recordProgressIfDueFor(PROGRESS_WAIT_NANOS);
         updateVoters();
         transferLeadership();
     }
@@ -227,7 +231,7 @@ public final class LeaderDuties implements MachinePart {
             pendingCommands.put(
                     node.id(),
                     submit(new Command.SetProtocol(node.id(), context.versions().of(node.id()))));
-        } else if (context.raft().membership().isVoter(node.id()) && !pendingStarts.containsKey(node.id())) {
+        } else if (context.raft().membership().isVoter(node.id()) && !context.isOnline(node.id())) {
             recordProgress(node.id());
         }
     }
@@ -262,15 +266,33 @@ public final class LeaderDuties implements MachinePart {
                 : staleVoters.received(voter);
     }
 
-    /** Records how far a voter has applied the log: when the voter is lost, and at intervals after changes. */
+    /** Records the progress of the voters with the commands of this step, if there are any, so that they share the writes to disks and database. */
+    public void accompanyCommands() {
+        if (context.isLeader() && submissions.isProposing()) {
+            recordProgressIfDueFor(0);
+        }
+    }
+
+    private void recordProgressIfDueFor(long nanos) {
+        Set<NodeId> voters = context.raft().membership().voters();
+        if (context.nanos() - nextProgressNanos < nanos || voters.size() <= 1) {
+            return;
+        }
+        nextProgressNanos = context.nanos() + PROGRESS_INTERVAL_NANOS;
+        for (NodeId voter : voters) {
+            if (context.state().progress(voter).applied() < context.state().lastChangeIndex()
+                    && context.state().table().find(voter).isPresent()) {
+                recordProgress(voter);
+            }
+        }
+    }
+
+    /** Records how far a voter has applied the log. */
     private void recordProgress(NodeId voter) {
         NodeProgress reported = progressOf(voter);
-        NodeProgress recorded = context.state().progress(voter);
-        boolean lost = !context.isOnline(voter);
-        boolean changed = nextProgressNanos - context.nanos() <= 0
-                && recorded.applied() < context.state().lastChangeIndex()
-                && context.raft().membership().voters().size() > 1;
-        if ((lost || changed) && reported.applied() > recorded.applied()) {
+        if (reported.applied() > context.state().progress(voter).applied()
+                && !pendingCommands.containsKey(voter)
+                && !pendingStarts.containsKey(voter)) {
             pendingCommands.put(
                     voter, submit(new Command.RecordProgress(voter, reported.incarnation(), reported.applied())));
         }

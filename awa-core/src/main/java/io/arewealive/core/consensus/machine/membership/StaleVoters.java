@@ -32,7 +32,7 @@ import java.util.OptionalLong;
  * <p>After a restart, a voter does not count for this node before it has reported the end of its log and the starts that it knows of. If it had
  * applied more before, or was started in a way that it does not know of, its data is outdated: its messages are ignored, and it is notified. This
  * node compares with what it received itself and with what leaders recorded in the log, committed or not: each start of a voter immediately, and
- * its progress at most a second later. Called from the node's loop only.
+ * its progress at most two seconds later. Called from the node's loop only.
  */
 public final class StaleVoters implements MachinePart {
 
