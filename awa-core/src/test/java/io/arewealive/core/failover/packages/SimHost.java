@@ -69,6 +69,9 @@ final class SimHost {
     boolean programRuns;
     boolean isRetired;
 
+    /** Whether a closing server stays, because another package stops slowly. */
+    boolean stopsOtherPackage;
+
     /** Whether its status command also sees the program on other hosts. */
     boolean hasSharedStatus;
 

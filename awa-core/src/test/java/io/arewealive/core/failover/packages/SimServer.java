@@ -132,7 +132,7 @@ class SimServer implements LocalNode {
             leaderships.stopped(LEADERSHIP, endingToken, cluster.now);
             endingToken = 0;
         }
-        if (isClosing && machine.isSettled() && candidacy.isEmpty()) {
+        if (isClosing && !host.stopsOtherPackage && machine.isSettled() && candidacy.isEmpty()) {
             doneNanos = OptionalLong.of(cluster.now);
         }
     }

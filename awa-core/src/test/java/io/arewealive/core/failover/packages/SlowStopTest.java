@@ -78,6 +78,39 @@ class SlowStopTest {
     }
 
     @Test
+    void a_standby_that_closes_slowly_delays_no_command() {
+        start(SimCluster.Fence.AGENT, 0);
+        closeSlowly(cluster.hosts.get(2));
+
+        move();
+        cluster.run(120);
+
+        assertEquals(cluster.hosts.subList(1, 2), cluster.running());
+    }
+
+    @Test
+    void a_standby_whose_status_fails_during_its_shutdown_is_not_fenced() {
+        start(SimCluster.Fence.AGENT, 0);
+        SimHost standby = cluster.hosts.get(2);
+        closeSlowly(standby);
+        standby.behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.HANG);
+
+        move();
+        cluster.run(120);
+        standby.stopsOtherPackage = false;
+        cluster.run(200);
+
+        assertEquals(cluster.hosts.subList(1, 2), cluster.running());
+        assertEquals(List.of(), cluster.checks.fences);
+    }
+
+    private void closeSlowly(SimHost host) {
+        host.stopsOtherPackage = true;
+        host.server.orElseThrow().close();
+        cluster.run(5);
+    }
+
+    @Test
     void a_failed_package_has_only_its_time_limit() {
         SimHost holder = start(SimCluster.Fence.AGENT, 250);
 

@@ -83,9 +83,10 @@ final class ProbeRules {
                         .own()
                         .filter(own -> own.state() == Presence.State.STOPPED)
                         .isPresent();
-        return isFormerRunOver
-                && !step.local().isClosing()
-                && (pause.isZero() || step.hasElapsed(returnedNanos, pause));
+        // A closing node may stay for another package, and the others wait for its probes. None must delay the record
+        // of its stop.
+        boolean awaitsRecord = step.local().isClosing() && step.view().mayRunHere();
+        return isFormerRunOver && !awaitsRecord && (pause.isZero() || step.hasElapsed(returnedNanos, pause));
     }
 
     private void call(PackageStep step) {
@@ -124,6 +125,7 @@ final class ProbeRules {
     /** An update may start the program on a standby. Nothing waits for this search, and only a probe acts on its result. */
     private boolean maySearch(PackageStep step) {
         return step.placement().runs(step.view().name())
+                && !step.local().isClosing()
                 && step.view().round() != PackageView.NO_ROUND
                 && !step.view().isInMaintenance()
                 && !wasNodeInMaintenance
@@ -180,6 +182,11 @@ final class ProbeRules {
         if (result.kind() != CallResult.Kind.FAILED && isWithoutBase(step)) {
             stopped(requestedRound);
             finding = Finding.WITHOUT_BASE;
+            return;
+        }
+        if (result.kind() != CallResult.Kind.IMPAIRED && step.local().isClosing() && !isStray()) {
+            // The host may be shutting down. If this node left with the report of a possible run, it would be fenced.
+            pause(step, MAX_RETRY);
             return;
         }
         if (problem.isEmpty()) {
