@@ -181,16 +181,37 @@ report_state() {
   exit 7
 }
 
+# has_stop UNIT STATE: whether $queue has a job in that state that stops the unit
+has_stop() {
+  case $queue in *" $1 stop $2"* | *" $1 restart $2"*) return 0 ;; esac
+  return 1
+}
+
+# A unit stays active while its stop is queued behind those of the units that are ordered after it. Follows these, and exits if one is stopping.
+print_blocking() {
+  unit=$1
+  while has_stop "$unit" waiting; do
+    next=
+    for later in $(related Before '[a-z]+'); do
+      ! has_stop "$later" running || { printf '%s\n' "$later"; exit 0; }
+      ! has_stop "$later" waiting || next=$later
+    done
+    unit=$next
+  done
+}
+
 # systemd enforces the time limits of a unit itself, so one that is deactivating is within them.
 print_stopping() {
   query
   [ "$active" != deactivating ] || { printf '%s\n' "$id"; exit 0; }
-  own=$active
+  own=$active own_id=$id
   find_parts
   for unit in $parts $(related RequiredBy service); do
     query
     [ "$active" != deactivating ] || { printf '%s\n' "$unit"; exit 0; }
   done
+  queue=$(systemctl list-jobs --no-legend --plain --full | tr -s ' ')
+  for waiting in "$own_id" $parts; do print_blocking "$waiting"; done
   [ "$own" = inactive ] || [ "$own" = failed ] || exit 1
   for unit in $parts; do
     query

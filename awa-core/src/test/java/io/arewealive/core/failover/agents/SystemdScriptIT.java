@@ -247,6 +247,27 @@ class SystemdScriptIT {
         assertEquals(awaited, output("stopping").strip());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'1 web.service stop waiting;2 mid.service stop waiting;3 top.service stop running', top.service",
+        "'1 web.service stop waiting;2 other.service stop running;3 mid.service restart running', mid.service",
+        "'1 web.service stop waiting;2 other.service stop running', ''",
+        "'1 web.service start waiting;2 mid.service stop running', ''"
+    })
+    void a_queued_stop_waits_for_the_unit_that_must_stop_first(String jobs, String awaited) throws Exception {
+        state("Id=web.service ActiveState=active");
+        on("list-jobs", "echo '" + jobs.replace(" ", "  ") + "' | tr ';' '\\n'");
+        on("show", """
+                cp once on-show
+                case $4:$6 in
+                  LoadState,Before:web.service) echo loaded shutdown.target mid.service; exit ;;
+                  LoadState,Before:mid.service) echo loaded top.service; exit ;;
+                esac
+                """);
+
+        assertEquals(awaited, output("stopping").strip());
+    }
+
     private String output(String action) throws Exception {
         var shell = new ProcessBuilder(SystemdScript.command(action, "web")).directory(home.toFile());
         shell.environment().put("PATH", home + ":" + System.getenv("PATH"));
