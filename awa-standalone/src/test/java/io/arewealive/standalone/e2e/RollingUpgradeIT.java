@@ -168,9 +168,9 @@ class RollingUpgradeIT {
             replace(boxes.subList(1, NODES), withReceiver);
 
             boxes.get(2).kill9();
-            await().atMost(Box.LONGEST).until(() -> !chat.alerts().isEmpty());
+            awaitAlerts(chat, 1);
             boxes.get(2).start().awaitServing();
-            await().atMost(Box.LONGEST).until(() -> chat.alerts().size() > 1);
+            awaitAlerts(chat, 2);
 
             replace(boxes.subList(0, 1), earlier::startWith);
             Box.Result events = earlier.awa(boxes.get(0), "events");
@@ -186,6 +186,13 @@ class RollingUpgradeIT {
         } finally {
             boxes.forEach(Box::close);
         }
+    }
+
+    private void awaitAlerts(WebhookServer chat, int count) {
+        await().atMost(Box.LONGEST)
+                .untilAsserted(() -> assertTrue(
+                        chat.alerts().size() >= count,
+                        () -> chat.alerts() + "\n" + boxes.get(1).log()));
     }
 
     private static void startWithReceiver(Box box, String url) {
