@@ -2,12 +2,14 @@ package io.arewealive.core.node;
 
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.failover.Schedule;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +47,21 @@ class SimultaneousJobsIT {
 
             assertEquals(1, warnings.count());
         }
+    }
+
+    @Test
+    void runsThatAreDueTogetherShareTheirLogEntries() {
+        Awa awa = instances.start("shared");
+        Schedule schedule = Schedule.every(Duration.ofSeconds(2));
+        IntStream.range(0, 100).forEach(job -> awa.schedule("job-" + job, schedule, due -> begun.incrementAndGet()));
+        awaiting().until(() -> begun.get() >= 200);
+        long entriesBefore = awa.log().status().commit();
+        int runsBefore = begun.get();
+
+        awaiting().until(() -> begun.get() >= runsBefore + 300);
+
+        long entries = awa.log().status().commit() - entriesBefore;
+        assertTrue(entries < begun.get() - runsBefore, entries + " entries");
     }
 
     private void requestTwelveRuns(Awa awa) {
