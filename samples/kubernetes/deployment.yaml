@@ -94,9 +94,6 @@ spec:
               value: readinessState,awa
             - name: MANAGEMENT_HEALTH_AWA_ENABLED
               value: "true"
-            # Outlasts the pauses under a CPU limit. The tasks of a pod that is killed or hangs move only after this time.
-            - name: AWA_LEASE
-              value: 10s
             # Empty, and without effect, where pods do not get this label from their node.
             - name: AWA_NODE_ZONE
               valueFrom:

@@ -102,9 +102,6 @@ spec:
             # A pod with an empty volume is not ready until it has joined, so the disruption budget keeps a drain from taking the next one.
             - name: MANAGEMENT_HEALTH_AWAJOIN_ENABLED
               value: "true"
-            # Outlasts the pauses under a CPU limit. The tasks of a pod that is killed or hangs move only after this time.
-            - name: AWA_LEASE
-              value: 10s
             # Empty, and without effect, where pods do not get this label from their node.
             - name: AWA_NODE_ZONE
               valueFrom:

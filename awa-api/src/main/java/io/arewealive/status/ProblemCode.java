@@ -212,7 +212,9 @@ public enum ProblemCode {
     /** A package has not moved or changed yet as an operator has requested. */
     PACKAGE_CHANGE_PENDING,
     /** A node cannot announce the address of a package, or check it for duplicates. */
-    PACKAGE_ADDRESS_IMPAIRED;
+    PACKAGE_ADDRESS_IMPAIRED,
+    /** A node has chosen a long lease, because it has little CPU time. */
+    LONG_LEASE;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

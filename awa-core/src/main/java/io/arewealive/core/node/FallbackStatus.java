@@ -49,6 +49,7 @@ public final class FallbackStatus {
                 new NodeSnapshot.Keys(new KvState(), 0, new Freshness()),
                 new NodeSnapshot.LogSummary(LogStatus.nothing(self.name()), 0, 0),
                 Map.of(),
+                Optional.empty(),
                 0);
     }
 
@@ -92,6 +93,7 @@ public final class FallbackStatus {
                 last.keys(),
                 last.log(),
                 last.packageHosts(),
+                Optional.empty(),
                 last.publishedNanos());
     }
 }

@@ -3,7 +3,9 @@ package io.arewealive.core.node;
 import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
 import io.arewealive.core.consensus.machine.context.DiscoverySetup;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
+import io.arewealive.core.consensus.machine.leases.LeaseChoice;
 import io.arewealive.core.consensus.step.BootstrapPromise;
+import io.arewealive.core.failover.lease.CpuGroup;
 import io.arewealive.core.network.setup.ChannelTiming;
 import io.arewealive.core.node.api.Version;
 import io.arewealive.core.node.settings.LeaseTimes;
@@ -16,6 +18,7 @@ import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.RemedyStyle;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -90,6 +93,11 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, R
         return settings.isEmpty()
                 ? Collections.max(List.of(agreed, config.start().discovery().timeout()))
                 : agreed;
+    }
+
+    LeaseChoice.Setup leaseChoice() {
+        return LeaseChoice.Setup.of(
+                settings -> LeaseTimes.mayChoose(config, settings), new CpuGroup(Path.of("/")).limit());
     }
 
     private NodeSetup.FirstWait firstWait() {

@@ -295,7 +295,8 @@ final class NodeAssembly {
         lifecycle.starting(new FirstJoin(data.identity().clusterId().isPresent(), System.nanoTime()));
         RecoveredState recovered = cluster.isPresent() ? opened.log().recovered() : RecoveredState.empty();
         var machine = new NodeMachine(opened.machineSetup().setup(self, data), cluster, recovered, random, clock.get())
-                .inEpoch(data.identity().epoch());
+                .inEpoch(data.identity().epoch())
+                .withLeaseChoice(opened.machineSetup().leaseChoice());
         Optional<TieBreakerCaller> tieBreaker = storage.tieBreaker()
                 .map(place -> closeSequence.add(new TieBreakerCaller(
                         threads, place, new TieBreakerMemory(data), mailbox, config::masked, System::nanoTime)));

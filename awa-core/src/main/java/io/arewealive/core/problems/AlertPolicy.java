@@ -106,6 +106,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
                     ZONE_ESSENTIAL,
                     SETTING_OVERRIDDEN,
                     SNMP_PORT_CHANGED,
+                    LONG_LEASE,
                     DATABASE_EXCLUDED,
                     SAME_NAME_CLUSTER,
                     LOCAL_SERVER_DOWN -> new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NODE, Topic.NONE);

@@ -1,5 +1,6 @@
 package io.arewealive.core.settings;
 
+import io.arewealive.core.consensus.discovery.InstanceEntry;
 import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.settings.keys.DiscoveryKeys;
 import io.arewealive.core.settings.keys.KeySpec;
@@ -29,8 +30,6 @@ public record DiscoverySettings(
         boolean recover,
         Duration timeout,
         Optional<Integer> expectedInstances) {
-    /** A node stops after half of the timeout, and its leases must end well within the other half. */
-    private static final int MIN_LEASES_PER_TIMEOUT = 3;
 
     static DiscoverySettings of(SettingValues values, Duration lease) {
         return new DiscoverySettings(
@@ -39,7 +38,7 @@ public record DiscoverySettings(
                 values.get(DiscoveryKeys.QUORUM),
                 values.get(DiscoveryKeys.CREATE_TABLE),
                 values.get(DiscoveryKeys.RECOVER),
-                Collections.max(List.of(values.get(DiscoveryKeys.TIMEOUT), lease.multipliedBy(MIN_LEASES_PER_TIMEOUT))),
+                Collections.max(List.of(values.get(DiscoveryKeys.TIMEOUT), InstanceEntry.timeoutFor(lease))),
                 values.find(DiscoveryKeys.EXPECTED));
     }
 

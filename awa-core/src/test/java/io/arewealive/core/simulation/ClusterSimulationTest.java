@@ -31,6 +31,8 @@ class ClusterSimulationTest {
             Map.entry("database restored", 80),
             Map.entry("database stands in for a voter", 70),
             Map.entry("database with a backlog", 100),
+            Map.entry("held lease lengthened", 30),
+            Map.entry("held lease shortened", 30),
             Map.entry("history divided by a restore", 3),
             Map.entry("instance with a copy of the database", 17),
             Map.entry("instances that reach only the database", 17),

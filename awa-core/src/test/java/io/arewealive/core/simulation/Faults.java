@@ -64,6 +64,7 @@ final class Faults {
 
     /** Returns when everything is repaired, except that some nodes may be down. */
     void inject() {
+        simulation.leaseSwitches.start();
         cluster.lossPercent = random.nextInt(2) * random.nextInt(4);
         cluster.slowPercent = random.nextInt(3);
         storages().forEach(each -> each.faultPercent = random.nextInt(3) * random.nextInt(15));

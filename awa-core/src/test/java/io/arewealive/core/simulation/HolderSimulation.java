@@ -121,6 +121,7 @@ final class HolderSimulation extends World {
                     new NodeSnapshot.Keys(copy, 0, new Freshness()),
                     null,
                     Map.of(),
+                    Optional.empty(),
                     context.nanos().getAsLong()));
             catchUp();
             this.work.snapshotChanged();

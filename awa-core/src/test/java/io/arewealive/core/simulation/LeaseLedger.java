@@ -12,6 +12,7 @@ import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class LeaseLedger {
     private final Map<KvValue, Long> requestedNanos = new HashMap<>();
 
     private final Map<Long, Lease> leases = new HashMap<>();
+    private final Map<String, List<Lease>> leasesByKey = new HashMap<>();
     private final Map<Long, Lease> current = new TreeMap<>();
     private final Map<Long, Long> grantedUntilByToken = new HashMap<>();
 
@@ -37,6 +39,7 @@ final class LeaseLedger {
         private long promisedUntilNanos;
         private long endedNanos = Long.MAX_VALUE;
         private boolean hasExpired;
+        private boolean mayChange;
 
         Lease(Epoch epoch, long token, long durationNanos) {
             this.epoch = epoch;
@@ -60,6 +63,9 @@ final class LeaseLedger {
             return outcome -> command.renewedLeases().stream()
                     .filter(any -> outcome.isDone())
                     .forEach(number -> confirmed(leases.get(number), sent));
+        }
+        if (command instanceof Command.ChangeLease change) {
+            leasesByKey.getOrDefault(change.key(), List.of()).forEach(lease -> lease.mayChange = true);
         }
         if (command instanceof Command.WriteEach shared) {
             shared.writes().forEach(this::requested); // the outcome names no lease
@@ -106,12 +112,16 @@ final class LeaseLedger {
     }
 
     /** Reports the first application of a change on any node. */
-    void changed(Epoch epoch, KvChange change) {
+    void changed(SimHost host, KvChange change) {
+        Epoch epoch = host.epoch;
         if (change.lease() == 0 || change.key().startsWith(KvKeys.OWN + KvState.LOCK_ENDS)) {
             return;
         }
         long now = simulation.cluster.nanos();
         Lease lease = leases.get(change.lease());
+        if (lease != null && change.value().isPresent()) {
+            followDuration(host, lease, change.lease());
+        }
         if (change.value().filter(requestedNanos::containsKey).isPresent()
                 && (lease == null || !simulation.areTokensUnique())) {
             lease = new Lease(
@@ -120,6 +130,9 @@ final class LeaseLedger {
                     requestedNanos.get(change.value().get()));
             leases.put(change.lease(), lease);
             current.put(change.lease(), lease);
+            leasesByKey
+                    .computeIfAbsent(change.key(), first -> new ArrayList<>())
+                    .add(lease);
             grantedUntilByToken.merge(lease.token, now + lease.durationNanos, Math::max);
         } else if (change.value().isEmpty() && lease != null) {
             simulation.work.leaseEnded(lease.token, epoch);
@@ -132,9 +145,29 @@ final class LeaseLedger {
         }
     }
 
+    /** A holder that shortens its lease gives up what was promised before. */
+    private void followDuration(SimHost host, Lease lease, long number) {
+        if (!lease.mayChange) {
+            return;
+        }
+        host.snapshot().keys().view().leases(Integer.MAX_VALUE).stream()
+                .filter(stored -> stored.lease() == number && lease.epoch.equals(host.epoch))
+                .map(stored -> stored.timeToLive().toNanos())
+                .forEach(nanos -> {
+                    simulation.trace.reached("held lease lengthened", nanos > lease.durationNanos);
+                    if (nanos < lease.durationNanos) {
+                        simulation.trace.reached("held lease shortened", true);
+                        lease.promisedUntilNanos = 0;
+                        grantedUntilByToken.put(lease.token, simulation.cluster.nanos() + nanos);
+                    }
+                    lease.durationNanos = nanos;
+                });
+    }
+
     /** Requires that a leader that has applied all committed entries plans to end no lease early. Most would be renewed before it did. */
     void checkTimers(SimHost leader) {
         NodeMachine machine = leader.machine.orElseThrow();
+        current.forEach((number, lease) -> followDuration(leader, lease, number));
         current.forEach((number, lease) -> machine.leaseEndNanos(number)
                 .ifPresent(end -> check(
                         lease,

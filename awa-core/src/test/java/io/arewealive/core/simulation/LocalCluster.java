@@ -338,7 +338,9 @@ public final class LocalCluster {
             host.stored = new StoredCopy(); // scenarios copy and replace these disks
         }
         host.stored.replaceBy(recovered);
-        var machine = new NodeMachine(setup(host), host.clusterId, recovered, random, now(host)).inEpoch(host.epoch);
+        var machine = new NodeMachine(setup(host), host.clusterId, recovered, random, now(host))
+                .inEpoch(host.epoch)
+                .withLeaseChoice(host.leaseChoice);
         host.machine = Optional.of(witness.isPresent() ? machine.withTieBreaker() : machine);
         host.published = Optional.empty();
         host.nextStepNanos = nanos;
@@ -674,7 +676,7 @@ public final class LocalCluster {
     private void runStep(SimHost host, List<Input> inputs) {
         NodeMachine machine = host.machine.orElseThrow();
         host.stepCount++;
-        long late = Math.max(0, nanos - host.nextStepNanos);
+        long late = Math.max(0, nanos - host.nextStepNanos) + host.extraDelayNanos;
         List<Effect> effects = machine.step(inputs, now(host), late);
         effects.forEach(effect -> runtime.execute(host, effect));
         host.nextStepNanos = host.trueNanos(machine.deadlineNanos());

@@ -129,7 +129,7 @@ final class Safety {
         agree("different changes at one revision", host, change.revision(), change);
         if (applied.add(List.of(host.epoch, change))) {
             revisions.merge(host.epoch, change.revision(), Math::max);
-            simulation.leases.changed(host.epoch, change);
+            simulation.leases.changed(host, change);
         }
     }
 

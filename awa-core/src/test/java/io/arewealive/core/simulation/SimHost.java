@@ -3,6 +3,7 @@ package io.arewealive.core.simulation;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.NodeMachine;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
+import io.arewealive.core.consensus.machine.leases.LeaseChoice;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.raft.RaftView;
@@ -103,6 +104,12 @@ public final class SimHost {
     public boolean isOff;
 
     boolean runsPackages;
+
+    /** How the next process on this host chooses its lease. */
+    public LeaseChoice.Setup leaseChoice = LeaseChoice.Setup.NEVER;
+
+    /** By how much each step reports a further delay, as on a host without free CPU time. */
+    public long extraDelayNanos;
 
     /** The database of a node in another environment. */
     Optional<SimDatabase> databaseCopy = Optional.empty();

@@ -30,6 +30,7 @@ final class Simulation extends World {
     final KeyClients clients = new KeyClients(this);
     final Progress progress = new Progress(this);
     final SimPackages packages;
+    final LeaseSwitches leaseSwitches;
     /** Called with each process that starts. */
     Consumer<NodeProcess> onStart = process -> {};
 
@@ -48,6 +49,7 @@ final class Simulation extends World {
         packages = new SimPackages(seed);
 
         faults = new Faults(this);
+        leaseSwitches = new LeaseSwitches(this, seed);
         cluster.useDefaultProfile(
                 random.nextInt(500, 5_000) * (plan.size() > 8 ? 8 : 1)); // snapshots need several messages
         cluster.disks = () -> new SimDisk(random.split());
@@ -122,6 +124,7 @@ final class Simulation extends World {
         var row = new Node(fresh.id(), name, fresh.host(), port, plan.lifetime(), Votes.AUTO, false, true, false);
         var host = new SimHost(row.id(), row, cluster.disks.get());
         host.replace = true;
+        host.leaseChoice = leaseSwitches.setupOf(host);
         host.driftPpm = random.nextInt(-4_000, 4_000);
         host.runsPackages = has(Plan.Work.PACKAGES, host);
         if (number == 1 && plan.discovery() == Plan.Discovery.FIRST) {

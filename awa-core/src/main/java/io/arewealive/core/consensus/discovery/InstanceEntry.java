@@ -16,6 +16,9 @@ public record InstanceEntry(
         NodeId node, String address, boolean permanent, Duration timeout, boolean quorum, Progress progress) {
     private static final String KEY_PREFIX = "node/";
 
+    /** A node stops after half of the timeout, and its leases must end well within the other half. */
+    private static final int MIN_LEASES_PER_TIMEOUT = 3;
+
     /**
      * The data that a node has. The node with the greatest progress starts the next epoch.
      *
@@ -34,6 +37,11 @@ public record InstanceEntry(
         boolean isAheadOf(Progress other) {
             return ORDER.compare(this, other) > 0;
         }
+    }
+
+    /** Returns the shortest timeout of a node that uses this lease. */
+    public static Duration timeoutFor(Duration lease) {
+        return lease.multipliedBy(MIN_LEASES_PER_TIMEOUT);
     }
 
     /** Returns the key of a node's row. */

@@ -13,6 +13,7 @@ import io.arewealive.core.consensus.machine.context.RaftPermission;
 import io.arewealive.core.consensus.machine.formation.ClusterSearch;
 import io.arewealive.core.consensus.machine.formation.DatabaseDiscovery;
 import io.arewealive.core.consensus.machine.formation.RefusedPeers;
+import io.arewealive.core.consensus.machine.leases.LeaseChoice;
 import io.arewealive.core.consensus.machine.leases.LeaseExpiry;
 import io.arewealive.core.consensus.machine.leases.LeaseKeepAlives;
 import io.arewealive.core.consensus.machine.membership.Admission;
@@ -99,6 +100,7 @@ public final class NodeMachine {
     private final LinearReads linearReads;
     private final LeaseExpiry leaseExpiry;
     private final LeaseKeepAlives keepAlives;
+    private final LeaseChoice leaseChoice;
     private final LogNotices logNotices;
     private final Epochs epochs;
 
@@ -142,6 +144,7 @@ public final class NodeMachine {
         this.linearReads = new LinearReads(context, quorum);
         this.leaseExpiry = new LeaseExpiry(context, submissions);
         this.keepAlives = new LeaseKeepAlives(context, submissions, leaseExpiry);
+        this.leaseChoice = new LeaseChoice(context);
         this.replication = new Replication(
                 context,
                 raft,
@@ -167,9 +170,10 @@ public final class NodeMachine {
                 replication,
                 epochs,
                 ownRowUpdates,
-                twoNodeQuorum);
+                twoNodeQuorum,
+                leaseChoice);
         this.statusBuilder = new StatusBuilder(context, quorum, problems, presence, largeCluster);
-        this.publisher = new SnapshotPublisher(context, statusBuilder);
+        this.publisher = new SnapshotPublisher(context, statusBuilder, leaseChoice);
         this.logNotices = new LogNotices(context, quorum);
         // Commands end with their epoch before renewals are submitted again.
         parts.addAll(List.of(replication, submissions, linearReads, keepAlives, leaseExpiry, duties, staleVoters));
@@ -196,6 +200,12 @@ public final class NodeMachine {
      */
     public NodeMachine withTieBreaker() {
         context.member().tieBreakerChanged(TieBreakerPlace.AWAY);
+        return this;
+    }
+
+    /** Lets this node choose a long lease. Call before the first step. */
+    public NodeMachine withLeaseChoice(LeaseChoice.Setup setup) {
+        leaseChoice.begin(setup);
         return this;
     }
 
@@ -236,6 +246,7 @@ public final class NodeMachine {
         }
         stepRaft();
         presence.updateCaughtUp();
+        leaseChoice.tick(lateNanos);
         discovery.ifPresent(DatabaseDiscovery::tick);
         linearReads.finish();
         updateFreshness();

@@ -6,6 +6,7 @@ import io.arewealive.event.Event;
 import io.arewealive.log.LogStatus;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param keys the key-value store
  * @param log the replicated log
  * @param packageHosts the last known incarnations of the other nodes that are set up to run failover packages
+ * @param longLease the lease that this node has chosen instead of that of the settings
  * @param publishedNanos the time of the status by the monotonic clock
  */
 public record NodeSnapshot(
@@ -36,6 +38,7 @@ public record NodeSnapshot(
         Keys keys,
         LogSummary log,
         Map<NodeId, Long> packageHosts,
+        Optional<Duration> longLease,
         long publishedNanos) {
 
     /**

@@ -165,6 +165,7 @@ public final class LeadershipController {
             String name, LeadershipOptions options, StoppableListener acting, ExternalStop ending) {
         externallyStopped.add(name);
         Runnable how = () -> {
+            leaderships.fixLease(name);
             leaderships.freeze(name, ending.isFrozen());
             leaderships.setExternalStop(name, ending.proof(), ending.stop());
             leaderships.hasWork(name, true);

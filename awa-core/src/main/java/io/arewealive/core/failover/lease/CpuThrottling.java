@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +15,7 @@ public final class CpuThrottling {
     /** Half a second with the usual period. Even a process that is mostly idle reaches a low limit now and then. */
     private static final int MIN_THROTTLED_PERIODS = 5;
 
-    private final Path root;
+    private final CpuGroup cpuGroup;
     private Optional<Sample> older = Optional.empty();
     private Optional<Sample> newer = Optional.empty();
 
@@ -25,7 +24,7 @@ public final class CpuThrottling {
 
     /** @param root the root of the file system */
     public CpuThrottling(Path root) {
-        this.root = root;
+        this.cpuGroup = new CpuGroup(root);
     }
 
     /** Reads the counters if that is due. */
@@ -49,7 +48,7 @@ public final class CpuThrottling {
 
     private Sample read(long nowNanos) {
         try {
-            for (Path group : groups()) {
+            for (Path group : cpuGroup.directories()) {
                 Path file = group.resolve("cpu.stat");
                 if (Files.exists(file)) {
                     List<String> lines = Files.readAllLines(file);
@@ -60,19 +59,6 @@ public final class CpuThrottling {
             // Not Linux, or not permitted: a loss is then reported with another cause.
         }
         return new Sample(nowNanos, 0, 0);
-    }
-
-    /** Returns where the group may be with cgroup v1 or v2. A container may have it at the root of the mount, whatever its name is. */
-    private List<Path> groups() throws IOException {
-        List<Path> groups = new ArrayList<>();
-        for (String line : Files.readAllLines(root.resolve("proc/self/cgroup"))) {
-            String[] fields = line.split(":/?", 3);
-            if (fields.length == 3 && fields[1].matches("|(.*,)?cpu(,.*)?")) {
-                Path mount = root.resolve("sys/fs/cgroup").resolve(fields[1]);
-                groups.addAll(List.of(mount.resolve(fields[2]), mount));
-            }
-        }
-        return groups;
     }
 
     private static long counter(List<String> lines, String prefix) {

@@ -7,9 +7,10 @@ import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Provides the lease timing according to the cluster-wide settings. Thread-safe.
+ * Provides the lease timing according to the cluster-wide settings and the choice of this node. Thread-safe.
  *
  * <p>In a cluster with only defaults, earlier versions used each node's own lease. So that an upgrade does not shorten it, that continues until
  * {@link SettingsAdoption} has compared the nodes.
@@ -17,6 +18,7 @@ import java.util.function.Function;
 public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
 
     static final String KEY = "awa.lease";
+    static final String PROFILE_KEY = "awa.profile";
 
     private final AwaConfig own;
     private final LeaseTiming ownTiming;
@@ -38,7 +40,14 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
             settings = snapshot.settings();
             timing = of(ClusterSettings.apply(own, settings));
         }
-        return usesOwnLease(snapshot) ? ownTiming : timing;
+        LeaseTiming configured = usesOwnLease(snapshot) ? ownTiming : timing;
+        return snapshot.longLease().map(configured::lengthenedTo).orElse(configured);
+    }
+
+    /** Returns whether a node may choose a long lease: neither its own settings nor those of the cluster determine the lease. */
+    public static boolean mayChoose(AwaConfig own, Map<String, String> cluster) {
+        return Stream.of(KEY, PROFILE_KEY)
+                .noneMatch(key -> own.clusterSeed().containsKey(key) || cluster.containsKey(key));
     }
 
     /** Returns whether a node with this configuration would use a lease of its own if it started now. */

@@ -219,7 +219,7 @@ public final class SettingsAdoption implements AutoCloseable {
     private Optional<String> next(Set<String> open, Map<String, String> refusals) {
         Map<String, String> stored = snapshots.latest().settings();
         Set<String> different = ClusterSettings.overridden(config, stored).keySet();
-        return Stream.concat(Stream.of(LeaseTimes.KEY, "awa.profile").filter(open::contains), open.stream())
+        return Stream.concat(Stream.of(LeaseTimes.KEY, LeaseTimes.PROFILE_KEY).filter(open::contains), open.stream())
                 .filter(key -> !refusals.containsKey(key))
                 .filter(key ->
                         (own.hasDatabase() || !key.equals(LeaseTimes.KEY)) ? different.contains(key) : stored.isEmpty())

@@ -126,7 +126,7 @@ public final class Keys {
     public static final KeySpec<Duration> LEASE = KeySpec.of(
                     "awa.lease",
                     ValueTypes.duration("1s", "10m"),
-                    "How long a leader may be silent before another node takes over.")
+                    "How long a leader may be silent before another node takes over. Without this setting and awa.profile, a node that is short of CPU time uses 10s.")
             .documentedDefault("by awa.profile")
             .asClusterWide();
     public static final KeySpec<Boolean> MASTER = KeySpec.of(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.core.failover.jobs.rules.JobEntry;
 import io.arewealive.core.failover.jobs.rules.ScheduledRun;
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduleStatus.RunState;
@@ -60,6 +61,21 @@ class JobLeaseTest {
         cluster.run(500);
         assertEquals(RunState.FAILED, shownOutcome());
         assertEquals(List.of(), cluster.store.terms());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,,10", "3600,,30", "1,3,3", "1,1,2"})
+    void longLeaseOfTheNodeRaisesOnlyTheDefaultOfARun(int interval, Integer option, int lease) {
+        cluster.a.rules.setTiming(new LeaseTiming(Duration.ofSeconds(2)).lengthenedTo(Duration.ofSeconds(10)));
+        register(
+                interval,
+                option == null ? JobOptions.DEFAULT : JobOptions.DEFAULT.withLease(Duration.ofSeconds(option)));
+        cluster.run(200);
+
+        assertEquals(
+                lease * (1 + 1 / 6.0 + 1 / 10.0) + 1,
+                cluster.store.terms().get(0).millis() / 1e3,
+                0.001);
     }
 
     @Test

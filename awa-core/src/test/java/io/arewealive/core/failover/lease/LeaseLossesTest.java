@@ -45,6 +45,7 @@ class LeaseLossesTest {
                 null,
                 null,
                 Map.of(),
+                Optional.empty(),
                 0);
         CommandId id = CommandId.madeAt(0);
         ControllerContext.Store store = (earlier, command, timeout, then) ->

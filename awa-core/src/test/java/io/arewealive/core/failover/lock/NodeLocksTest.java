@@ -608,6 +608,7 @@ class NodeLocksTest {
                 new NodeSnapshot.Keys(store, 0, freshness),
                 null,
                 Map.of(),
+                Optional.empty(),
                 0);
     }
 

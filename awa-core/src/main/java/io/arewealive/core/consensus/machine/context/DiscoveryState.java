@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.machine.context;
 import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.node.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,10 @@ public final class DiscoveryState {
     private RaftPermission permission = RaftPermission.ALL;
     private boolean awaitsAddresses;
     private boolean monitorsAllNodes;
+    private Duration requiredTimeout = Duration.ZERO;
+
+    /** Empty without a table. */
+    private Optional<Duration> publishedTimeout = Optional.empty();
 
     /**
      * Begins to use the table.
@@ -26,6 +31,30 @@ public final class DiscoveryState {
         monitorsAllNodes = setup.recover();
         this.view = view;
         awaitsAddresses = knowsNoAddress;
+        publishedTimeout = Optional.of(Duration.ZERO);
+    }
+
+    /** Sets the timeout that the lease of this node needs in its row, whatever the settings are. */
+    public void requireTimeout(Duration timeout) {
+        requiredTimeout = timeout;
+    }
+
+    public Duration requiredTimeout() {
+        return requiredTimeout;
+    }
+
+    /** Records the timeout that the row of this node states at least, whichever pending write is applied. */
+    public void timeoutPublished(Duration timeout) {
+        publishedTimeout = Optional.of(timeout);
+    }
+
+    public Duration publishedTimeout() {
+        return publishedTimeout.orElse(Duration.ZERO);
+    }
+
+    /** Returns whether no node takes this one for gone before this timeout. */
+    public boolean hasPublished(Duration timeout) {
+        return publishedTimeout.orElse(timeout).compareTo(timeout) >= 0;
     }
 
     /** Records the addresses of the other nodes in the table. Returns whether the channel has to learn them. */

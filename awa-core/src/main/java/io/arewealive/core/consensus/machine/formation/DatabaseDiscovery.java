@@ -53,6 +53,7 @@ public final class DatabaseDiscovery implements MachinePart {
     private final CopiedInstances copies;
     private final OutsideInstances outside;
     private final DiscoveryTimeout timeout;
+    private final DiscoveryTimeout leaseTimeout = new DiscoveryTimeout(Duration.ZERO);
     private Optional<Request> pending = Optional.empty();
     private Optional<ClusterEntry> claimed = Optional.empty();
     private Optional<RecoveredState> claimedLog = Optional.empty();
@@ -68,7 +69,7 @@ public final class DatabaseDiscovery implements MachinePart {
     private long runningVoters;
     private Optional<ProblemCode> loggedFailure = Optional.empty();
 
-    private record Request(long number, long sentNanos, boolean writes) {}
+    private record Request(long number, long sentNanos, boolean writes, Duration timeout) {}
 
     /** @param enter makes this node a member of the cluster and the epoch of a head */
     public DatabaseDiscovery(
@@ -105,8 +106,25 @@ public final class DatabaseDiscovery implements MachinePart {
         }
     }
 
+    /** Returns the timeout for the row of this node. */
     private Duration timeout() {
+        return longer(configuredTimeout(), leaseTimeout.at(context.nanos()));
+    }
+
+    private Duration configuredTimeout() {
         return timeout.at(context.nanos());
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? other : one;
+    }
+
+    private void followLease() {
+        Duration before = timeout();
+        leaseTimeout.set(context.discovery().requiredTimeout(), context.nanos());
+        if (!timeout().equals(before)) {
+            context.discovery().readSoon();
+        }
     }
 
     /** Returns whether a message is ignored: while this node writes the first state of a new epoch, or if its sender uses another database. */
@@ -157,6 +175,7 @@ public final class DatabaseDiscovery implements MachinePart {
 
     public void tick() {
         logFailure();
+        followLease();
         if (context.raft().quorum()) {
             view.clusterActive(context.nanos());
         }
@@ -171,7 +190,10 @@ public final class DatabaseDiscovery implements MachinePart {
         context.discovery().readingBegun();
         earliestNanos = context.nanos() + MIN_PAUSE_NANOS;
         wasSynced = context.isSynced();
-        pending = Optional.of(new Request(++lastRequest, context.nanos(), !changes.isEmpty()));
+        pending = Optional.of(new Request(++lastRequest, context.nanos(), !changes.isEmpty(), timeout()));
+        if (context.discovery().hasPublished(timeout())) {
+            context.discovery().timeoutPublished(timeout()); // a shorter one may be stored from now on
+        }
         context.emit(new Effect.QueryDiscovery(lastRequest, changes));
     }
 
@@ -257,7 +279,7 @@ public final class DatabaseDiscovery implements MachinePart {
         outside.tableRead();
         if (request.writes() && listed.applied()) {
             renewed(request);
-            nextNanos = now + (context.isSynced() ? timeout().toNanos() / RENEWALS_PER_TIMEOUT : POLL_NANOS);
+            nextNanos = now + (context.isSynced() ? configuredTimeout().toNanos() / RENEWALS_PER_TIMEOUT : POLL_NANOS);
         } else {
             nextNanos = now + (request.writes() ? random.nextLong(CONFLICT_JITTER_NANOS) : 0);
         }
@@ -280,6 +302,7 @@ public final class DatabaseDiscovery implements MachinePart {
 
     private void renewed(Request request) {
         isRegistered = true;
+        context.discovery().timeoutPublished(request.timeout());
         selfFencing.renewed(request.sentNanos(), view);
         if (failure.isPresent()) {
             failure = Optional.empty();
@@ -363,7 +386,8 @@ public final class DatabaseDiscovery implements MachinePart {
         return setup.recover()
                         && context.member().inCluster()
                         && !context.raft().membership().isOpen()
-                        && selfFencing.isRequired(timeout())
+                        && selfFencing.isRequired(
+                                longer(configuredTimeout(), context.discovery().publishedTimeout()))
                 ? fenced(
                         ProblemCode.SELF_FENCED,
                         Severity.CRITICAL,

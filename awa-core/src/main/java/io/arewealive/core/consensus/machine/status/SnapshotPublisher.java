@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
+import io.arewealive.core.consensus.machine.leases.LeaseChoice;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.node.NodeId;
@@ -21,9 +22,11 @@ public final class SnapshotPublisher implements MachinePart {
 
     private final MachineContext context;
     private final StatusRows rows;
+    private final LeaseChoice leaseChoice;
     private long publishedNanos;
 
-    public SnapshotPublisher(MachineContext context, StatusBuilder statusBuilder) {
+    public SnapshotPublisher(MachineContext context, StatusBuilder statusBuilder, LeaseChoice leaseChoice) {
+        this.leaseChoice = leaseChoice;
         this.context = context;
         this.rows = new StatusRows(context, statusBuilder);
         this.publishedNanos = context.nanos() - MAX_AGE_NANOS;
@@ -60,6 +63,7 @@ public final class SnapshotPublisher implements MachinePart {
                         context.freshness()),
                 log,
                 packageHosts(),
+                leaseChoice.longLease(),
                 publishedNanos);
     }
 

@@ -8,6 +8,7 @@ import io.arewealive.core.consensus.machine.context.Quorum;
 import io.arewealive.core.consensus.machine.context.RoundTrip;
 import io.arewealive.core.consensus.machine.formation.JoinStatus;
 import io.arewealive.core.consensus.machine.formation.RefusedPeers;
+import io.arewealive.core.consensus.machine.leases.LeaseChoice;
 import io.arewealive.core.consensus.machine.membership.OwnRowUpdates;
 import io.arewealive.core.consensus.machine.membership.TwoNodeQuorum;
 import io.arewealive.core.consensus.machine.replication.DatabaseUpdates;
@@ -53,6 +54,7 @@ public final class StatusProblems {
     private final Epochs epochs;
     private final OwnRowUpdates ownRowUpdates;
     private final TwoNodeQuorum twoNodeQuorum;
+    private final LeaseChoice leaseChoice;
     private final RedundancyReport redundancyReport;
     private final CapacityCheck capacityCheck;
     private final InstanceProblems instanceProblems;
@@ -69,7 +71,8 @@ public final class StatusProblems {
             Replication replication,
             Epochs epochs,
             OwnRowUpdates ownRowUpdates,
-            TwoNodeQuorum twoNodeQuorum) {
+            TwoNodeQuorum twoNodeQuorum,
+            LeaseChoice leaseChoice) {
         this.context = context;
         this.quorum = quorum;
         this.joinStatus = joinStatus;
@@ -79,6 +82,7 @@ public final class StatusProblems {
         this.epochs = epochs;
         this.ownRowUpdates = ownRowUpdates;
         this.twoNodeQuorum = twoNodeQuorum;
+        this.leaseChoice = leaseChoice;
         this.redundancyReport = new RedundancyReport(context);
         this.capacityCheck = new CapacityCheck(context);
         this.instanceProblems = new InstanceProblems(context);
@@ -99,6 +103,7 @@ public final class StatusProblems {
         addClusterProblems(found, zones);
         epochs.addProblems(found);
         twoNodeQuorum.problem().ifPresent(found::add);
+        leaseChoice.problem().ifPresent(found::add);
         OverloadBackoff.problem(context).ifPresent(found::add);
         boolean isMismatched = ownMismatch().isPresent(); // only once, because it visits all nodes
         nodes.forEach(node -> addNodeProblems(node, isMismatched, found));

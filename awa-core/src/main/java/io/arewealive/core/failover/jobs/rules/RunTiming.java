@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.jobs.rules;
 
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.internal.DueTimes;
 import java.time.Duration;
@@ -19,12 +20,12 @@ record RunTiming(Duration lease) {
     /**
      * Returns the timing of the run that is due at this time.
      *
-     * @param minimum the lease of leaderships, which outlasts a Raft election
+     * @param node that of leaderships, whose lease outlasts a Raft election. A long lease of the node applies unless the job states its own
      */
-    static RunTiming of(JobOptions options, DueTimes times, Instant due, Duration minimum) {
+    static RunTiming of(JobOptions options, DueTimes times, Instant due, LeaseTiming node) {
         Duration interval = longer(Duration.between(due, times.after(due)), MIN_DEFAULT);
-        Duration lease = options.lease().orElse(interval.compareTo(MAX_DEFAULT) < 0 ? interval : MAX_DEFAULT);
-        return new RunTiming(longer(lease, minimum));
+        Duration byDefault = longer(interval.compareTo(MAX_DEFAULT) < 0 ? interval : MAX_DEFAULT, node.lease());
+        return new RunTiming(longer(options.lease().orElse(byDefault), node.configured()));
     }
 
     private static Duration longer(Duration one, Duration other) {

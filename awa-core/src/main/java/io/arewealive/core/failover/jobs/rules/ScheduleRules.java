@@ -352,7 +352,7 @@ public final class ScheduleRules {
     }
 
     private RunTiming timing(ScheduledJob job, Instant due) {
-        return RunTiming.of(job.definition.options(), job.definition.times(), due, leadershipTiming.lease());
+        return RunTiming.of(job.definition.options(), job.definition.times(), due, leadershipTiming);
     }
 
     private void follow(ScheduledJob job, LocalRun local, JobEntry entry, long nowNanos) {

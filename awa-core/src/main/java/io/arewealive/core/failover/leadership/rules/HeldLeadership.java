@@ -96,6 +96,16 @@ final class HeldLeadership {
         return granted.timing().renewal().toNanos();
     }
 
+    /** A closing node has little time, whichever lease it holds. */
+    private long releaseIntervalNanos() {
+        return granted.timing().fixed().renewal().toNanos();
+    }
+
+    /** Returns the timing for this leadership. */
+    LeaseTiming select(LeaseTiming ofNode) {
+        return candidate.hasFixedLease() ? ofNode.fixed() : ofNode;
+    }
+
     private RenewedLease.Margins margins() {
         LeaseTiming timing = granted.timing();
         return new RenewedLease.Margins(isFrozen() ? UNLIMITED : timing.tenure(), timing.renewal(), timing.renewal());
@@ -249,12 +259,12 @@ final class HeldLeadership {
 
     void workStopped(long nowNanos) {
         stage = Stage.RELEASING;
-        lastWriteNanos = nowNanos - renewalNanos();
+        lastWriteNanos = nowNanos - releaseIntervalNanos();
     }
 
     /** Returns whether to send a release now, and records that if so. */
     boolean takeRelease(long nowNanos) {
-        return takeWrite(renewalNanos(), nowNanos);
+        return takeWrite(releaseIntervalNanos(), nowNanos);
     }
 
     /** Returns why the tenure has ended, once. If the write of that is refused, the next attempt releases the lease without a reason. */
@@ -280,7 +290,7 @@ final class HeldLeadership {
     /** Returns when the next action is due, even if nothing changes. */
     long deadlineNanos(long nowNanos) {
         if (stage == Stage.RELEASING) {
-            return lastWriteNanos + renewalNanos();
+            return lastWriteNanos + releaseIntervalNanos();
         }
         return isKept(nowNanos) ? lease.deadlineNanos(nowNanos) : Long.MAX_VALUE;
     }

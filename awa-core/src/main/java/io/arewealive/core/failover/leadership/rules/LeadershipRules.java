@@ -150,6 +150,11 @@ public final class LeadershipRules {
         findCandidate(name).ifPresent(candidate -> candidate.setFreezing(frozen));
     }
 
+    /** Keeps a leadership at the lease of the settings, even if this node chooses a long one. The times of fences and watchdogs follow from it. */
+    public void fixLease(String name) {
+        findCandidate(name).ifPresent(LocalCandidate::fixLease);
+    }
+
     /** Withdraws the candidacy of this node. */
     public void withdraw(String name) {
         findCandidate(name).ifPresent(candidate -> candidate.withdraw());
@@ -410,8 +415,9 @@ public final class LeadershipRules {
                 placement.why(snapshot.self()),
                 Optional.empty());
         long number = writes.nextNumber();
-        leadership.claimSent(number, timing, nowNanos);
-        write(new Decision.Claim(number, timing.tenure(), leadership.name, holder, leadership.duration(timing), left));
+        LeaseTiming wanted = leadership.select(timing);
+        leadership.claimSent(number, wanted, nowNanos);
+        write(new Decision.Claim(number, wanted.tenure(), leadership.name, holder, leadership.duration(wanted), left));
     }
 
     private void hold(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
@@ -451,8 +457,9 @@ public final class LeadershipRules {
         if (leadership.isFrozen()) {
             return;
         }
-        leadership.follow(timing);
-        if (!leadership.granted.isChangeDue(timing, nowNanos) || !snapshot.quorum() || writes.areMany()) {
+        LeaseTiming wanted = leadership.select(timing);
+        leadership.follow(wanted);
+        if (!leadership.granted.isChangeDue(wanted, nowNanos) || !snapshot.quorum() || writes.areMany()) {
             return;
         }
         Optional<HeldLease> held = snapshot.leadershipState(leadership.name).held();
@@ -464,8 +471,8 @@ public final class LeadershipRules {
                     LeadershipWrites.TIMEOUT,
                     leadership.name,
                     held.orElseThrow().revision(),
-                    timing,
-                    leadership.duration(timing)));
+                    wanted,
+                    leadership.duration(wanted)));
         }
     }
 

@@ -14,6 +14,7 @@ final class LocalCandidate {
     private boolean hasWork;
     private List<String> hooks = List.of();
     private boolean freezes;
+    private boolean hasFixedLease;
     private Supplier<String> stopProofDigest = () -> "";
     private long externalStopNanos;
     private long handoverNanos;
@@ -49,6 +50,10 @@ final class LocalCandidate {
 
     void setFreezing(boolean next) {
         freezes = next;
+    }
+
+    void fixLease() {
+        hasFixedLease = true;
     }
 
     void setStopTimeout(Duration time) {
@@ -97,6 +102,10 @@ final class LocalCandidate {
     /** Returns whether the holder keeps the leadership without a quorum, until it is released or revoked. */
     boolean freezes() {
         return freezes;
+    }
+
+    boolean hasFixedLease() {
+        return hasFixedLease;
     }
 
     /** Returns the time that another process needs to stop the work here, and by which the lease is longer. */

@@ -3,12 +3,14 @@ package io.arewealive.core.failover.lease.rules;
 import java.time.Duration;
 
 /**
- * The durations that follow from the configured lease.
+ * The durations that follow from the lease of a node.
  *
  * @param lease how long the store waits for a renewal before other nodes may take over
+ * @param configured the lease of the settings, which is the same on all nodes. It is shorter if this node has chosen a long lease
  */
-public record LeaseTiming(Duration lease) {
+public record LeaseTiming(Duration lease, Duration configured) {
 
+    private static final int MARGIN_FRACTION = 10;
     private static final int CANDIDATE_DELAY_FRACTION = 10;
     private static final int RENEWALS_PER_TENURE = 4;
     private static final int PROMPT_CANDIDATES = 5;
@@ -17,12 +19,26 @@ public record LeaseTiming(Duration lease) {
     private static final int MAX_HEAD_START_TURNS = 25;
     private static final int CLAIMS_PER_TURN = 50;
 
+    public LeaseTiming(Duration configured) {
+        this(configured, configured);
+    }
+
+    /** Returns the timing of a node that has chosen a long lease. */
+    public LeaseTiming lengthenedTo(Duration longLease) {
+        return longLease.compareTo(configured) > 0 ? new LeaseTiming(longLease, configured) : fixed();
+    }
+
+    /** Returns the timing without a long lease. */
+    public LeaseTiming fixed() {
+        return new LeaseTiming(configured);
+    }
+
     /**
      * Returns for how long the holder relies on a lease, counted from when it sent the request. The rest of the lease is for stopping its
      * work and for clock drift.
      */
     public Duration tenure() {
-        return lease.minus(turn());
+        return lease.minusNanos(lease.toNanos() / MARGIN_FRACTION); // dividedBy would use a BigDecimal
     }
 
     /** Returns the interval between renewals. */
@@ -52,6 +68,6 @@ public record LeaseTiming(Duration lease) {
 
     /** Returns the delay between the first consecutive candidates. */
     Duration turn() {
-        return Duration.ofNanos(lease.toNanos() / CANDIDATE_DELAY_FRACTION); // dividedBy would use a BigDecimal
+        return Duration.ofNanos(configured.toNanos() / CANDIDATE_DELAY_FRACTION);
     }
 }

@@ -231,6 +231,28 @@ class TenureTest {
     }
 
     @Test
+    void longLeaseDelaysNeitherTheClaimNorARepeatedRelease() {
+        rules.setTiming(new LeaseTiming(LEASE).lengthenedTo(LEASE.multipliedBy(5)));
+        assertEquals("4 Claim, 4 Lead until 184", behindAnother(5));
+
+        lost.add(Decision.Release.class);
+        rules.withdraw(TASK);
+        until(6);
+        rules.stopped(TASK, 1, nanos);
+
+        assertEquals("6 Release, 15 Release", until(16));
+    }
+
+    @Test
+    void packageKeepsTheLeaseOfTheSettings() {
+        rules.fixLease(TASK);
+        rules.setTiming(new LeaseTiming(LEASE).lengthenedTo(LEASE.multipliedBy(5)));
+
+        assertEquals("0 Claim, 0 Lead until 36, 9 Renew, 9 Lead until 45", until(10));
+        assertEquals(40_000, store.term(1).orElseThrow().millis());
+    }
+
+    @Test
     void shorterLeaseIsStoredOnlyWhenTheFormerTenureIsOver() {
         until(1);
 

@@ -1,0 +1,136 @@
+package io.arewealive.core.consensus.machine.leases;
+
+import io.arewealive.core.base.values.Units;
+import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Predicate;
+
+/**
+ * Chooses between the lease of the settings and a long one, for a node that has too little CPU time to renew the former reliably.
+ *
+ * <p>Self-fencing relies on a timeout of three leases. With a discovery table, the long lease therefore applies only while the row of this node
+ * states such a timeout, which all nodes honour. Called from the node's loop only.
+ */
+public final class LeaseChoice {
+    /** With a higher limit, a process that uses it up waits for less than half of each period of the scheduler. */
+    private static final double MAX_SMALL_LIMIT = 1.0;
+
+    /**
+     * What the choice depends on.
+     *
+     * @param isAllowed tells from the cluster-wide settings whether the lease may be chosen
+     * @param cpuLimit the quota of this process, in cores
+     * @param startup how long the delays of a starting JVM are ignored
+     * @param calm after how long without an overload the short lease applies again
+     */
+    public record Setup(
+            Predicate<Map<String, String>> isAllowed,
+            OptionalDouble cpuLimit,
+            Duration longLease,
+            Duration startup,
+            Duration calm) {
+        /** Never chooses the long lease. */
+        public static final Setup NEVER = of(settings -> false, OptionalDouble.empty());
+
+        public static Setup of(Predicate<Map<String, String>> isAllowed, OptionalDouble cpuLimit) {
+            return new Setup(
+                    isAllowed, cpuLimit, Duration.ofSeconds(10), Duration.ofSeconds(15), Duration.ofMinutes(10));
+        }
+    }
+
+    private enum Cause {
+        CPU_LIMIT,
+        LATE_LOOP
+    }
+
+    private final MachineContext context;
+    private final LoopDelays delays = new LoopDelays();
+    private Setup setup = Setup.NEVER;
+    private boolean knowsSettings;
+    private Optional<Long> overloadedNanos = Optional.empty();
+    private Optional<Cause> inForce = Optional.empty();
+
+    public LeaseChoice(MachineContext context) {
+        this.context = context;
+    }
+
+    /** Call before the first step. */
+    public void begin(Setup given) {
+        setup = given;
+    }
+
+    /** @param lateNanos the delay of this step */
+    public void tick(long lateNanos) {
+        if (context.clock().uptimeNanos() >= setup.startup().toNanos() && delays.add(lateNanos, context.nanos())) {
+            overloadedNanos = Optional.of(context.nanos());
+        }
+        knowsSettings = knowsSettings || (context.isSynced() && context.isInTable());
+        Optional<Cause> wanted = findCause()
+                .filter(any -> knowsSettings
+                        && setup.isAllowed()
+                                .test(context.state().replicatedSettings().values()));
+        Duration timeout = wanted.isPresent() ? InstanceEntry.timeoutFor(setup.longLease()) : Duration.ZERO;
+        context.discovery().requireTimeout(timeout);
+        Optional<Cause> next = wanted.filter(any -> context.discovery().hasPublished(timeout));
+        if (!next.equals(inForce)) {
+            inForce = next;
+            context.changes().changedNow();
+            context.emit(new Effect.LogLine(
+                    Severity.INFO, problem().map(Problem::message).orElse("uses the lease of its settings again")));
+        }
+    }
+
+    private Optional<Cause> findCause() {
+        if (setup.cpuLimit().orElse(Double.MAX_VALUE) <= MAX_SMALL_LIMIT) {
+            return Optional.of(Cause.CPU_LIMIT);
+        }
+        return overloadedNanos
+                .filter(nanos -> context.nanos() - nanos < setup.calm().toNanos())
+                .map(any -> Cause.LATE_LOOP);
+    }
+
+    /** Returns the long lease while it applies. */
+    public Optional<Duration> longLease() {
+        return inForce.map(any -> setup.longLease());
+    }
+
+    /** Returns the information for the status while the long lease applies. */
+    public Optional<Problem> problem() {
+        return inForce.map(cause -> switch (cause) {
+            case CPU_LIMIT ->
+                problem("its CPU limit is " + cores(), "none is needed; with more than one core it is shorter");
+            case LATE_LOOP ->
+                problem(
+                        "it has waited for the CPU again and again",
+                        "check the load of its host and its garbage collection; it is shorter again after "
+                                + Units.format(setup.calm()) + " without such waits");
+        });
+    }
+
+    private Problem problem(String cause, String remedy) {
+        return new Problem(
+                ProblemCode.LONG_LEASE,
+                Severity.INFO,
+                "lease of " + context.setup().self().name(),
+                "uses a lease of " + Units.format(setup.longLease()) + ", because " + cause,
+                remedy);
+    }
+
+    private String cores() {
+        return BigDecimal.valueOf(setup.cpuLimit().orElseThrow())
+                        .setScale(3, RoundingMode.HALF_UP)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + " CPU";
+    }
+}

@@ -1,0 +1,32 @@
+package io.arewealive.core.consensus.machine.leases;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Tells a loop that keeps running late from one that has paused once. A renewal passes through about fifteen threads, so delays that are harmless
+ * alone use up a short lease if each thread suffers them.
+ */
+final class LoopDelays {
+    private static final long LATE_NANOS = Duration.ofMillis(50).toNanos();
+
+    /** Delays that are closer to each other count once, because one pause can delay several steps. */
+    private static final long SEPARATION_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final long WINDOW_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final int OVERLOAD_DELAYS = 4;
+
+    private final Deque<Long> delayedNanos = new ArrayDeque<>();
+
+    /** Records the delay of a step, and returns whether it shows an overload. */
+    boolean add(long lateNanos, long nowNanos) {
+        if (lateNanos < LATE_NANOS
+                || (!delayedNanos.isEmpty() && nowNanos - delayedNanos.getLast() < SEPARATION_NANOS)) {
+            return false;
+        }
+        delayedNanos.removeIf(nanos -> nowNanos - nanos > WINDOW_NANOS);
+        delayedNanos.add(nowNanos);
+        return delayedNanos.size() >= OVERLOAD_DELAYS;
+    }
+}
