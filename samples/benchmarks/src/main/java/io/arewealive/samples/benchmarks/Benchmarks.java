@@ -4,6 +4,7 @@ import io.arewealive.samples.benchmarks.coordination.ContendedLockBenchmark;
 import io.arewealive.samples.benchmarks.coordination.JobBenchmark;
 import io.arewealive.samples.benchmarks.coordination.LeaderTaskBenchmark;
 import io.arewealive.samples.benchmarks.coordination.LockBenchmark;
+import io.arewealive.samples.benchmarks.failure.BusyServiceBenchmark;
 import io.arewealive.samples.benchmarks.failure.CpuContentionBenchmark;
 import io.arewealive.samples.benchmarks.failure.EqualLeasesBenchmark;
 import io.arewealive.samples.benchmarks.failure.FailureDetectionBenchmark;
@@ -139,6 +140,8 @@ public final class Benchmarks {
             case LEAD -> new LeaderFailoverBenchmark(context)::measureCrashes;
             case STALL -> new LeaderFailoverBenchmark(context)::measureStalls;
             case LEASES -> new EqualLeasesBenchmark(context)::measure;
+            case THROTTLED -> new BusyServiceBenchmark(context)::measureThrottled;
+            case STARVED -> new BusyServiceBenchmark(context)::measureUnlimited;
             case SERVICES -> new ServiceMonitoringBenchmark(context)::measure;
             case CHECKS -> new ClusterCheckBenchmark(context)::measure;
             case BUSY -> new CpuContentionBenchmark(context)::measure;

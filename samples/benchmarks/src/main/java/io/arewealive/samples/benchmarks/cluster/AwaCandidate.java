@@ -28,9 +28,9 @@ public final class AwaCandidate {
                 .name(args[0])
                 .host(args[1])
                 .port(Integer.parseInt(args[2]))
-                .set("awa.profile", args[3])
                 .data(Path.of(args[4]))
                 .bootstrap(args[6].split(",", -1));
+        ServiceNode.selectProfile(builder, args[3]);
         if (!args[5].equals("-")) {
             builder.keys(Path.of(args[5]));
         }

@@ -26,18 +26,26 @@ public record CommandProcess(Process process, Path stderr) implements AutoClosea
 
     public static CommandProcess start(BenchmarkContext context, Class<?> mainClass, String... args)
             throws IOException {
-        return launch(context, System.getProperty("java.class.path"), mainClass.getName(), args);
+        return start(context, List.of(), mainClass, args);
+    }
+
+    /** Starts the JVM through another command. */
+    static CommandProcess start(BenchmarkContext context, List<String> prefix, Class<?> mainClass, String... args)
+            throws IOException {
+        return launch(context, prefix, System.getProperty("java.class.path"), mainClass.getName(), args);
     }
 
     public static CommandProcess startPeer(BenchmarkContext context, String mainClass, String... args)
             throws IOException {
-        return launch(context, context.options().peers() + "/*", JavaPeerCluster.PACKAGE + mainClass, args);
+        return launch(context, List.of(), context.options().peers() + "/*", JavaPeerCluster.PACKAGE + mainClass, args);
     }
 
-    private static CommandProcess launch(BenchmarkContext context, String classPath, String mainClass, String... args)
+    private static CommandProcess launch(
+            BenchmarkContext context, List<String> prefix, String classPath, String mainClass, String... args)
             throws IOException {
         // The CPU time of a compiler thread is known only while it exists.
-        List<String> command = new ArrayList<>(
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(
                 List.of("java", "-Xmx256m", "-XX:-UseDynamicNumberOfCompilerThreads", "-cp", classPath, mainClass));
         command.addAll(List.of(args));
         Path directory = context.createDirectory("node");

@@ -25,6 +25,9 @@ public final class EtcdCandidate {
     private final int leaseSeconds;
     private volatile String lease = "";
 
+    /** Like the other candidates, this one does not act when its lease may have expired. */
+    private volatile long validUntilNanos;
+
     private EtcdCandidate(int port, int leaseSeconds) {
         this.leaseSeconds = leaseSeconds;
         this.port = port;
@@ -59,6 +62,7 @@ public final class EtcdCandidate {
 
     private void campaign() throws IOException, InterruptedException {
         while (true) {
+            validUntilNanos = leaseEndFromNow();
             lease = field(post("/v3/lease/grant", "{\"TTL\":\"" + leaseSeconds + "\"}", REQUEST_TIMEOUT), "ID");
             post(
                     "/v3/election/campaign",
@@ -66,7 +70,11 @@ public final class EtcdCandidate {
                             + "\"}",
                     CAMPAIGN_TIMEOUT);
             while (!lease.isEmpty()) {
-                LeaderActivity.report();
+                if (System.nanoTime() - validUntilNanos < 0) {
+                    LeaderActivity.report();
+                } else {
+                    Thread.sleep(1);
+                }
             }
         }
     }
@@ -75,12 +83,21 @@ public final class EtcdCandidate {
         while (true) {
             Thread.sleep(leaseSeconds * 1_000L / 3); // like the client of etcd
             String current = lease;
-            if (!current.isEmpty()
-                    && field(post("/v3/lease/keepalive", "{\"ID\":\"" + current + "\"}", REQUEST_TIMEOUT), "TTL")
-                            .isEmpty()) {
+            if (current.isEmpty()) {
+                continue;
+            }
+            long endNanos = leaseEndFromNow();
+            if (field(post("/v3/lease/keepalive", "{\"ID\":\"" + current + "\"}", REQUEST_TIMEOUT), "TTL")
+                    .isEmpty()) {
                 lease = "";
+            } else {
+                validUntilNanos = endNanos;
             }
         }
+    }
+
+    private long leaseEndFromNow() {
+        return System.nanoTime() + Duration.ofSeconds(leaseSeconds).toNanos();
     }
 
     /** Waits until three candidates have a key in the election. */

@@ -45,12 +45,7 @@ public final class EtcdCluster implements AutoCloseable {
     }
 
     /** A member and its process. */
-    public record Member(String name, Path directory, int clientPort, int peerPort, RecordedProcess process) {
-
-        String peerUrl() {
-            return "http://127.0.0.1:" + peerPort;
-        }
-    }
+    public record Member(String name, Path directory, int clientPort, int peerPort, RecordedProcess process) {}
 
     private record MemberAddress(String name, Path directory, int clientPort, int peerPort) {}
 
@@ -63,10 +58,20 @@ public final class EtcdCluster implements AutoCloseable {
     private final Path directory;
     private final EtcdClient client = new EtcdClient();
     private final List<Member> members = new ArrayList<>();
+    private boolean hasPeerTls;
 
     public EtcdCluster(BenchmarkContext context, Timing timing) throws IOException {
         this.timing = timing;
         this.directory = context.createDirectory("etcd");
+    }
+
+    /** Lets the members talk to each other through TLS. Call before {@link #startAll}. */
+    public void usePeerTls() {
+        hasPeerTls = true;
+    }
+
+    private String peerUrl(int port) {
+        return (hasPeerTls ? "https" : "http") + "://127.0.0.1:" + port;
     }
 
     public void startAll() throws IOException {
@@ -74,7 +79,7 @@ public final class EtcdCluster implements AutoCloseable {
         for (int i = 1; i <= 3; i++) {
             addresses.add(address("n" + i));
         }
-        String all = addresses.stream().map(EtcdCluster::formatInitialCluster).collect(Collectors.joining(","));
+        String all = addresses.stream().map(this::formatInitialCluster).collect(Collectors.joining(","));
         for (MemberAddress address : addresses) {
             members.add(start(address, all, "new"));
         }
@@ -85,19 +90,20 @@ public final class EtcdCluster implements AutoCloseable {
         return new MemberAddress(name, directory.resolve(name), LoopbackPorts.free(), LoopbackPorts.free());
     }
 
-    private static String formatInitialCluster(MemberAddress address) {
-        return address.name() + "=http://127.0.0.1:" + address.peerPort();
+    private String formatInitialCluster(MemberAddress address) {
+        return address.name() + "=" + peerUrl(address.peerPort());
     }
 
     private Member start(MemberAddress address, String all, String state) throws IOException {
         String clientUrl = "http://127.0.0.1:" + address.clientPort();
-        String peerUrl = "http://127.0.0.1:" + address.peerPort();
+        String peerUrl = peerUrl(address.peerPort());
         List<String> command = new ArrayList<>(List.of("etcd", "--name", address.name()));
         command.addAll(List.of("--data-dir", address.directory().resolve("data").toString()));
         command.addAll(List.of("--logger", "zap", "--log-outputs", "stderr"));
         command.addAll(List.of("--listen-client-urls", clientUrl, "--advertise-client-urls", clientUrl));
         command.addAll(List.of("--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl));
         command.addAll(List.of("--initial-cluster", all, "--initial-cluster-state", state));
+        command.add("--peer-auto-tls=" + hasPeerTls);
         command.addAll(timing.options());
         RecordedProcess process = RecordedProcess.start("etcd-" + address.name(), address.directory(), command);
         return new Member(address.name(), address.directory(), address.clientPort(), address.peerPort(), process);
@@ -207,14 +213,14 @@ public final class EtcdCluster implements AutoCloseable {
         long revision = Long.parseLong(
                 field(post(leader, "/v3/kv/put", "{\"key\":\"" + last + "\",\"value\":\"" + last + "\"}"), "revision"));
         MemberAddress address = address("more-" + round);
-        String request = "{\"peerURLs\":[\"http://127.0.0.1:" + address.peerPort() + "\"]}";
+        String request = "{\"peerURLs\":[\"" + peerUrl(address.peerPort()) + "\"]}";
         // etcd refuses new members until the others have been connected for some seconds.
         String added = Wait.forValue(
                 "the admission of a member",
                 Duration.ofMillis(200),
                 () -> Optional.of(post(leader, "/v3/cluster/member/add", request)));
         String all = members.stream()
-                        .map(member -> member.name() + "=" + member.peerUrl())
+                        .map(member -> member.name() + "=" + peerUrl(member.peerPort()))
                         .collect(Collectors.joining(","))
                 + "," + formatInitialCluster(address);
         Member joining = start(address, all, "existing");

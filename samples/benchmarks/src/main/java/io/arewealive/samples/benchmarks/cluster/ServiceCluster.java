@@ -1,6 +1,7 @@
 package io.arewealive.samples.benchmarks.cluster;
 
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.CpuLimit;
 import io.arewealive.samples.benchmarks.harness.LoopbackPorts;
 import io.arewealive.samples.benchmarks.harness.Wait;
 import java.io.IOException;
@@ -21,6 +22,7 @@ public final class ServiceCluster implements AutoCloseable {
     private final int size;
     private final List<CommandProcess> instances = new ArrayList<>();
     private String maxRunning = "-";
+    private List<CpuLimit> limits = List.of();
 
     public ServiceCluster(BenchmarkContext context) {
         this(context, 3);
@@ -34,6 +36,11 @@ public final class ServiceCluster implements AutoCloseable {
     /** Limits the simultaneous runs of the nodes that are started from now on. */
     public void limitRuns(int count) {
         maxRunning = Integer.toString(count);
+    }
+
+    /** Gives each of the nodes that are started from now on a CPU limit. */
+    public void limitCpu(List<CpuLimit> forEachNode) {
+        limits = forEachNode;
     }
 
     /** Starts nodes that have a list of addresses and a data directory. */
@@ -71,6 +78,7 @@ public final class ServiceCluster implements AutoCloseable {
         for (int i = 0; i < size; i++) {
             instances.add(CommandProcess.start(
                     context,
+                    limits.isEmpty() ? List.of() : limits.get(i).commandPrefix(),
                     ServiceNode.class,
                     cluster,
                     Integer.toString(i),

@@ -7,6 +7,7 @@ import io.arewealive.samples.benchmarks.workload.CommandLoop;
 import io.arewealive.samples.benchmarks.workload.JobRuns;
 import io.arewealive.samples.benchmarks.workload.LockLoad;
 import io.arewealive.samples.benchmarks.workload.Postgres;
+import io.arewealive.samples.benchmarks.workload.WatchedTask;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ public final class ServiceNode {
     private final Awa awa;
     private final int threadsWithoutAwa;
     private final JobRuns runs = new JobRuns();
+    private final WatchedTask task = new WatchedTask();
     private final AtomicInteger runningTasks = new AtomicInteger();
 
     private ServiceNode(Awa awa, int threadsWithoutAwa) {
@@ -39,12 +41,9 @@ public final class ServiceNode {
     /** Starts the node and executes commands until stdin is closed. */
     public static void main(String... args) throws IOException {
         int threads = threadCount();
-        AwaBuilder builder = Awa.builder()
-                .cluster(args[0])
-                .name(args[1])
-                .set("awa.profile", args[2])
-                .host("127.0.0.1")
-                .port(Integer.parseInt(args[3]));
+        AwaBuilder builder =
+                Awa.builder().cluster(args[0]).name(args[1]).host("127.0.0.1").port(Integer.parseInt(args[3]));
+        selectProfile(builder, args[2]);
         if (!args[4].equals("-")) {
             builder.keys(Path.of(args[4]));
         }
@@ -58,6 +57,13 @@ public final class ServiceNode {
         }
         try (Awa awa = builder.start()) {
             CommandLoop.run(new ServiceNode(awa, threads)::execute);
+        }
+    }
+
+    /** A node chooses its lease only if no profile is set. */
+    static void selectProfile(AwaBuilder builder, String profile) {
+        if (!profile.equals("default")) {
+            builder.set("awa.profile", profile);
         }
     }
 
@@ -75,6 +81,9 @@ public final class ServiceNode {
                                 .orElseThrow()
                                 .close());
             case "lead" -> lead(Integer.parseInt(words[1]));
+            case "watch" -> task.start(awa.failover().leadership("watched"));
+            case "spin" -> task.spin(Integer.parseInt(words[1]), Duration.parse(words[2]));
+            case "entries" -> Long.toString(awa.log().status().commit());
             case "running" -> Integer.toString(runningTasks.get());
             case "threads" -> Integer.toString(threadCount() - threadsWithoutAwa - runningTasks.get());
             default -> KeyValueNode.execute(awa, words);
@@ -96,8 +105,8 @@ public final class ServiceNode {
     }
 
     private String lead(int tasks) {
-        for (int task = 0; task < tasks; task++) {
-            awa.failover().leadership("task-" + task).whileLeader(token -> {
+        for (int number = 0; number < tasks; number++) {
+            awa.failover().leadership("task-" + number).whileLeader(token -> {
                 runningTasks.incrementAndGet();
                 try {
                     TimeUnit.DAYS.sleep(1);

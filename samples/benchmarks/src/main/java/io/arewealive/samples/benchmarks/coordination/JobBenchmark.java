@@ -8,7 +8,9 @@ import io.arewealive.samples.benchmarks.harness.WarmUp;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import io.arewealive.samples.benchmarks.report.Rounds;
 import io.arewealive.samples.benchmarks.workload.JobRuns;
+import io.arewealive.samples.benchmarks.workload.Postgres;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Measures how late jobs begin that are all due at the same time, and the CPU time of a whole period. Three instances share a PostgreSQL
+ * Measures how late jobs begin that are all due at the same time, and the CPU time of a whole period, including that of the database. Three instances share a PostgreSQL
  * server. The measurement fails unless each job runs exactly once at each due time, and not early.
  */
 public final class JobBenchmark {
@@ -48,6 +50,7 @@ public final class JobBenchmark {
                     cluster.limitRuns(JobRuns.THREADS);
                     cluster.startWithDatabase(profile);
                     measureRounds(cluster, THOUSAND).report(context.report(), profile);
+                    measureEntries(cluster, THOUSAND).report(context.report(), profile);
                     measureRounds(cluster, TEN_THOUSAND).report(context.report(), profile);
                 }
             });
@@ -63,7 +66,25 @@ public final class JobBenchmark {
         });
     }
 
-    private Rounds measureRounds(ServiceCluster cluster, Load load) throws IOException, InterruptedException {
+    /** Counts the log entries of whole periods of the jobs that are scheduled. */
+    private Rounds measureEntries(ServiceCluster cluster, Load load) throws IOException, InterruptedException {
+        var rounds = new Rounds();
+        Instant due = JobRuns.nextDue(Instant.now().plus(MARGIN), load.period());
+        sleepUntilBefore(due);
+        long before = Long.parseLong(cluster.leader().execute("entries"));
+        for (int round = 1; round <= context.rounds(); round++) {
+            sleepUntilBefore(due.plus(load.period().multipliedBy(round)));
+            long after = Long.parseLong(cluster.leader().execute("entries"));
+            rounds.add(
+                    load.prefix() + MeasurementNames.JOB_ENTRIES, "entries", (after - before) / (double) load.jobs());
+            before = after;
+        }
+        return rounds;
+    }
+
+    private Rounds measureRounds(ServiceCluster cluster, Load load)
+            throws IOException, InterruptedException, SQLException {
+        long database = Postgres.postmaster();
         cluster.executeOnAll("schedule " + load.jobs() + " " + load.period());
         if (load.equals(THOUSAND)) {
             WarmUp.run(time -> Thread.sleep(time.toMillis()));
@@ -74,9 +95,9 @@ public final class JobBenchmark {
                 .limit(context.rounds())
                 .toList();
         var rounds = new Rounds();
-        double before = cpuSecondsBefore(first, cluster);
+        double before = cpuSecondsBefore(first, cluster, database);
         for (Instant due : dueTimes) {
-            double after = cpuSecondsBefore(due.plus(load.period()), cluster);
+            double after = cpuSecondsBefore(due.plus(load.period()), cluster, database);
             rounds.add(load.prefix() + MeasurementNames.JOB_CPU, "s", after - before);
             before = after;
         }
@@ -88,11 +109,15 @@ public final class JobBenchmark {
         return rounds;
     }
 
-    private static double cpuSecondsBefore(Instant due, ServiceCluster cluster)
+    private static double cpuSecondsBefore(Instant due, ServiceCluster cluster, long database)
             throws IOException, InterruptedException {
+        sleepUntilBefore(due);
+        return CpuUsage.secondsWithoutCompilers(cluster.pids()) + CpuUsage.secondsWithChildren(database);
+    }
+
+    private static void sleepUntilBefore(Instant due) throws InterruptedException {
         Thread.sleep(
                 Math.max(0, Duration.between(Instant.now(), due.minus(MARGIN)).toMillis()));
-        return CpuUsage.secondsWithoutCompilers(cluster.pids());
     }
 
     /** Returns the runs of a due time, after waiting up to a further period for missing ones. */

@@ -96,7 +96,7 @@ public final class EqualLeasesBenchmark {
             Thread.sleep(THROTTLED.toMillis());
             return;
         }
-        try (var limit = new CpuLimit()) {
+        try (var limit = new CpuLimit(context.options().cpuLimit())) {
             List<String> command = new ArrayList<>(limit.commandPrefix());
             command.addAll(JavaPeerCluster.javaCommand(
                     System.getProperty("java.class.path"), CpuLoadGenerator.class.getName()));

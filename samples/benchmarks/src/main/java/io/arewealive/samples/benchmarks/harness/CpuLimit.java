@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A quarter of a core for some processes, as Kubernetes grants it with {@code limits.cpu: 250m}. Needs the right to create cgroups of version 1. */
+/** A CPU limit for some processes, as Kubernetes sets it with {@code limits.cpu}. Needs the right to create cgroups of version 1. */
 public final class CpuLimit implements AutoCloseable {
     private static final Path ROOT = Path.of("/sys/fs/cgroup/cpu");
 
@@ -17,7 +17,7 @@ public final class CpuLimit implements AutoCloseable {
     }
 
     /** Creates a group below that of this process, whose limits therefore still apply. */
-    public CpuLimit() throws IOException {
+    public CpuLimit(int millicores) throws IOException {
         parent = Files.readAllLines(Path.of("/proc/self/cgroup")).stream()
                 .map(line -> line.split(":", 3))
                 .filter(fields -> List.of(fields[1].split(",", -1)).contains("cpu"))
@@ -26,7 +26,7 @@ public final class CpuLimit implements AutoCloseable {
                 .orElseThrow();
         group = Files.createTempDirectory(parent, "awa-benchmarks");
         Files.writeString(group.resolve("cpu.cfs_period_us"), "100000");
-        Files.writeString(group.resolve("cpu.cfs_quota_us"), "25000");
+        Files.writeString(group.resolve("cpu.cfs_quota_us"), Integer.toString(100 * millicores));
     }
 
     public void add(long pid) throws IOException {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param idle how long the resources of idle servers are measured
  * @param busy how long false alarms are counted under CPU contention
  * @param busyServers the number of servers beside the busy threads
+ * @param cpuLimit the limit of each throttled instance, in thousandths of a core
  * @param large the cluster sizes of the benchmark {@code large}
  * @param simulated the cluster sizes in the simulator
  * @param baseline the commit to compare with
@@ -34,13 +35,24 @@ public record BenchmarkOptions(
         Duration idle,
         Duration busy,
         int busyServers,
+        int cpuLimit,
         List<Integer> large,
         List<Integer> simulated,
         Optional<String> baseline,
         boolean tls) {
 
     private static final Set<String> KEYS = Set.of(
-            "only", "profile", "rounds", "idle", "busy", "busy-servers", "large", "simulated", "baseline", "tls");
+            "only",
+            "profile",
+            "rounds",
+            "idle",
+            "busy",
+            "busy-servers",
+            "cpu-limit",
+            "large",
+            "simulated",
+            "baseline",
+            "tls");
 
     /** Parses the paths of the script and of the peers, followed by options of the form {@code --key=value}. */
     public static BenchmarkOptions parse(String... args) {
@@ -76,6 +88,7 @@ public record BenchmarkOptions(
                 Duration.ofSeconds(parseNumber(values, "idle", 60)),
                 Duration.ofMinutes(parseNumber(values, "busy", 10)),
                 parseNumber(values, "busy-servers", 3),
+                parseNumber(values, "cpu-limit", 250),
                 parseSizes(values, "large", "10,20,50", 2, 999),
                 parseSizes(values, "simulated", "100,300,1000", 3, 1_000),
                 Optional.ofNullable(values.get("baseline")).map(BenchmarkOptions::parseCommit),

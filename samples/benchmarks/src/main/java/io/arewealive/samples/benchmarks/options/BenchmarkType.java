@@ -49,6 +49,10 @@ public enum BenchmarkType {
     STALL,
     /** Failover and false takeovers with the same lease as the peers. */
     LEASES,
+    /** A leader task of services that use up their CPU limit. */
+    THROTTLED,
+    /** The same without a limit. */
+    STARVED,
     /** One server that monitors a thousand services. */
     SERVICES,
     /** A check that runs on many nodes. */
@@ -97,7 +101,7 @@ public enum BenchmarkType {
 
     /** Returns whether the benchmark is repeated for a baseline. The others repeat such a comparison, or need this source tree. */
     public boolean isComparedWithBaseline() {
-        return !EnumSet.of(JOBS, LEASES, TASKS, SPRING, SIMULATED, JMH, SNMP).contains(this);
+        return !EnumSet.of(LEASES, TASKS, SPRING, SIMULATED, JMH, SNMP).contains(this);
     }
 
     public String optionValue() {

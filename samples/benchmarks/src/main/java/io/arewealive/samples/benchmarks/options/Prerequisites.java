@@ -30,7 +30,7 @@ public final class Prerequisites {
     private static Stream<String> of(BenchmarkType type) {
         return switch (type) {
             case KILL, HANG, JOIN, KV, LEAD, STALL, LEASES -> Stream.of("etcd");
-            case DATABASE, WAL, JOBS, LOCKS -> Stream.of("postgresql");
+            case DATABASE, WAL, JOBS, LOCKS, THROTTLED, STARVED -> Stream.of("postgresql");
             case SPRING -> Stream.of("postgresql", "spring");
             case CHECKS, LARGE -> Stream.of("serf");
             case SIMULATED -> Stream.of("simulator");

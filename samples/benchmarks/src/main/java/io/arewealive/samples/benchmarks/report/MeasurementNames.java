@@ -40,7 +40,8 @@ public final class MeasurementNames {
     public static final String JOBS_10_000 = "10,000 jobs due at once, ";
     public static final String JOB_MEDIAN_LATENESS = "median lateness";
     public static final String JOB_MAXIMUM_LATENESS = "maximum lateness";
-    public static final String JOB_CPU = "CPU of three instances for each due time, without JIT";
+    public static final String JOB_CPU = "CPU of three instances and PostgreSQL for each due time, without JIT";
+    public static final String JOB_ENTRIES = "log entries for each run";
     public static final String LOCK = "lock and release, ";
     public static final String DATABASE_LOCK = "lock and release with a database, ";
     public static final String ON_LEADER = "on the leader, ";
@@ -58,6 +59,12 @@ public final class MeasurementNames {
     public static final String SINCE_ADMISSION = ", since its admission";
     public static final String LEASE = "lease of ";
     public static final String FALSE_TAKEOVERS = "takeovers while throttled";
+    public static final String THROTTLED = "throttled: ";
+    public static final String THROTTLED_WITH_DATABASE = "throttled, with a database: ";
+    public static final String UNLIMITED = "eight busy threads, no limit: ";
+    public static final String LOST_LEASES = "lost leases";
+    public static final String TASK_PAUSE = "longest pause of the task";
+    public static final String UNRELATED_PAUSE = "longest pause of an unrelated thread";
     public static final String THROTTLED_PAUSE = "longest pause of the task while throttled";
     public static final String CONTAINER_CRASH_FAILOVER = "kill -9 of the container that leads, another acts";
     public static final String IDLE_CPU_EMBEDDED = "idle embedded node, CPU seconds a minute";

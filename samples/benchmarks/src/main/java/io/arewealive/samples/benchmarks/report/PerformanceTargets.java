@@ -50,6 +50,10 @@ final class PerformanceTargets {
                     MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_CPU -> List.of(peer(1, "db-scheduler tuned"));
             case MeasurementNames.JOBS_10_000 + MeasurementNames.JOB_CPU ->
                 List.of(figure(11, MeasurementNames.JOBS_1_000 + MeasurementNames.JOB_CPU));
+            case MeasurementNames.THROTTLED + MeasurementNames.LOST_LEASES,
+                    MeasurementNames.THROTTLED_WITH_DATABASE + MeasurementNames.LOST_LEASES ->
+                List.of(new PerformanceTarget.Count(0));
+            case MeasurementNames.UNLIMITED + MeasurementNames.LOST_LEASES -> List.of(new PerformanceTarget.Count(1));
             case MeasurementNames.TASKS_THREADS -> List.of(new PerformanceTarget.Count(30));
             case MeasurementNames.MONITORING_LOG_ENTRIES, MeasurementNames.CONTENTION_FALSE_OFFLINE ->
                 List.of(new PerformanceTarget.Count(0));
@@ -62,6 +66,9 @@ final class PerformanceTargets {
     private static List<PerformanceTarget> byPrefix(String name) {
         if (name.startsWith(MeasurementNames.LEASE)) {
             return List.of(bestPeer(1));
+        }
+        if (name.endsWith(MeasurementNames.TASK_PAUSE)) {
+            return List.of(figure(2, name.replace(MeasurementNames.TASK_PAUSE, MeasurementNames.UNRELATED_PAUSE)));
         }
         if (name.startsWith(MeasurementNames.LOCK)) {
             return List.of(peer(1, "Curator"));

@@ -117,6 +117,9 @@ public final class JoinBenchmark {
     private void measureEtcd(String name, int keys) throws IOException, InterruptedException {
         var rounds = new Rounds();
         try (var etcd = new EtcdCluster(context, EtcdCluster.Timing.DEFAULT)) {
+            if (context.options().tls()) {
+                etcd.usePeerTls();
+            }
             etcd.startAll();
             etcd.writeKeys(keys);
             for (int i = 0; i < context.rounds(); i++) {

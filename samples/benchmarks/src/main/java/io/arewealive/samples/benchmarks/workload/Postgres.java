@@ -24,6 +24,17 @@ public final class Postgres {
         return pool;
     }
 
+    /** Returns the id of the process whose children serve the connections. */
+    public static long postmaster() throws SQLException {
+        try (var pool = pool();
+                Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement();
+                var result = statement.executeQuery("SELECT split_part(pg_read_file('postmaster.pid'), E'\\n', 1)")) {
+            result.next();
+            return result.getLong(1);
+        }
+    }
+
     /** Executes statements that are separated by semicolons. */
     public static void execute(DataSource pool, String script) throws SQLException {
         try (Connection connection = pool.getConnection();
