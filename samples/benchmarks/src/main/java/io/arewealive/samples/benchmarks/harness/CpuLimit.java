@@ -3,6 +3,7 @@ package io.arewealive.samples.benchmarks.harness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** A CPU limit for some processes, as Kubernetes sets it with {@code limits.cpu}. Needs the right to create cgroups of version 1. */
@@ -44,9 +45,12 @@ public final class CpuLimit implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (String pid : Files.readAllLines(group.resolve("cgroup.procs"))) {
-            Files.writeString(parent.resolve("cgroup.procs"), pid);
-        }
-        Files.delete(group);
+        // A process that is just ending can neither be moved nor be left in the group.
+        Wait.until("the removal of " + group, Duration.ofMillis(50), () -> {
+            for (String pid : Files.readAllLines(group.resolve("cgroup.procs"))) {
+                Files.writeString(parent.resolve("cgroup.procs"), pid);
+            }
+            return Files.deleteIfExists(group);
+        });
     }
 }
