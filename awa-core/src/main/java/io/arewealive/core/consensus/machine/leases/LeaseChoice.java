@@ -69,7 +69,7 @@ public final class LeaseChoice {
         setup = given;
     }
 
-    /** @param lateNanos the delay of this step */
+    /** Chooses the lease after a step with this delay. */
     public void tick(long lateNanos) {
         if (context.clock().uptimeNanos() >= setup.startup().toNanos() && delays.add(lateNanos, context.nanos())) {
             overloadedNanos = Optional.of(context.nanos());
