@@ -80,7 +80,7 @@ class ReplacedInstancesIT {
         LeaderActions acts = verify(service);
         System.out.println("longest time without a leader: " + acts.longestVacancy());
         assertTrue(acts.longestVacancy().compareTo(Duration.ofSeconds(2)) <= 0, acts.longestVacancy()::toString);
-        assertNoWriteLost(acts);
+        assertNoWriteLost(service);
     }
 
     @ParameterizedTest
@@ -167,7 +167,8 @@ class ReplacedInstancesIT {
         await().atMost(Box.LONGEST).until(() -> service.numbers().isEmpty());
         deployment.add(3);
 
-        assertNoWriteLost(verify(service));
+        verify(service);
+        assertNoWriteLost(service);
         assertEquals(0, logLines(service, "again as epoch"));
     }
 
@@ -187,7 +188,8 @@ class ReplacedInstancesIT {
 
         deployment.release = earlier;
         replaceInTurn(service);
-        assertNoWriteLost(verify(service));
+        verify(service);
+        assertNoWriteLost(service);
     }
 
     private void replaceInTurn(Service service) throws IOException {
@@ -199,8 +201,9 @@ class ReplacedInstancesIT {
         }
     }
 
-    private static void assertNoWriteLost(LeaderActions acts) {
-        assertTrue(acts.counted().size() > 100);
+    private static void assertNoWriteLost(Service service) {
+        await().atMost(Box.LONGEST).until(() -> service.acts().counted().size() > 100);
+        LeaderActions acts = service.acts();
         assertEquals(acts.counted().size(), Set.copyOf(acts.counted()).size(), "an acknowledged write was lost");
     }
 
