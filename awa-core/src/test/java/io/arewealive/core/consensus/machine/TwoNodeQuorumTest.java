@@ -181,6 +181,31 @@ class TwoNodeQuorumTest {
         assertInstanceOf(Outcome.Done.class, set(2, "still"));
     }
 
+    @Test
+    void correctsRecordFromBackupThatNamesTheNodeThatWasNotAloneLast() {
+        cluster.kill(2);
+        assertInstanceOf(Outcome.Done.class, set(1, "first"));
+        Optional<TieBreakerRecord> backup = tieBreaker.record;
+        cluster.boot(cluster.host(2));
+        awaitBoth();
+        cluster.kill(1);
+        assertInstanceOf(Outcome.Done.class, set(2, "last"));
+        cluster.cut(1, 2);
+        cluster.boot(cluster.host(1));
+        cluster.run(SOON);
+
+        tieBreaker.record = backup;
+        cluster.run(Duration.ofSeconds(12));
+        assertFalse(set(1, "not") instanceof Outcome.Done);
+        cluster.heal();
+
+        awaitBoth();
+        cluster.runUntil(SOON, "no problem", () -> (problems(1) + problems(2)).equals("[][]"));
+        cluster.kill(2);
+        assertInstanceOf(Outcome.Done.class, cluster.writeAndWait(1, new KvWrite.Set("other", KvValue.of("alone"), 0)));
+        assertEquals("last", valueAt(1));
+    }
+
     /** As if the follower had written the newest record, which a backup replaced before the leader read it. */
     @Test
     void replacesRecordThatOnlyTheFollowerKnowsAsOutdated() {

@@ -274,10 +274,14 @@ public final class TwoNodeQuorum implements MachinePart {
     /** Returns the record to write now, if it has to change. */
     private Optional<TieBreakerRecord> nextRecord(NodeId other) {
         Optional<NodeId> named = record.filter(it -> isAbout(it, other)).flatMap(TieBreakerRecord::alone);
-        if (named.equals(Optional.of(other)) || isOfLaterEpoch() || (isRecordOutdated() && decidedLast(other))) {
+        if (named.equals(Optional.of(other)) || isOfLaterEpoch()) {
             return Optional.empty();
         }
         boolean isMine = named.isPresent();
+        if (isRecordOutdated() && decidedLast(other)) {
+            // Only the other node may correct the record, but it leaves one alone that names this node.
+            return isMine && isAvailable(other) ? Optional.of(nextRecord(other, Optional.of(other))) : Optional.empty();
+        }
         boolean isDoubtful = isDoubtful(other);
         if (soloRight.isEmpty() && mayClaim(other) && (isLost(other) || (isMine && !canDecide(other)))) {
             boolean isFirstStep = !isMine && !isRecordOutdated() && !hasJustWritten;
