@@ -96,8 +96,9 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, R
     }
 
     LeaseChoice.Setup leaseChoice() {
+        boolean isOwnOpen = LeaseTimes.leavesChoice(config.clusterSeed());
         return LeaseChoice.Setup.of(
-                settings -> LeaseTimes.mayChoose(config, settings), new CpuGroup(Path.of("/")).limit());
+                settings -> isOwnOpen && LeaseTimes.leavesChoice(settings), new CpuGroup(Path.of("/")).limit());
     }
 
     private NodeSetup.FirstWait firstWait() {

@@ -7,7 +7,6 @@ import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Provides the lease timing according to the cluster-wide settings and the choice of this node. Thread-safe.
@@ -44,10 +43,9 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
         return snapshot.longLease().map(configured::lengthenedTo).orElse(configured);
     }
 
-    /** Returns whether a node may choose a long lease: neither its own settings nor those of the cluster determine the lease. */
-    public static boolean mayChoose(AwaConfig own, Map<String, String> cluster) {
-        return Stream.of(KEY, PROFILE_KEY)
-                .noneMatch(key -> own.clusterSeed().containsKey(key) || cluster.containsKey(key));
+    /** Returns whether these settings state neither a lease nor a profile, so that a node may choose a long one. */
+    public static boolean leavesChoice(Map<String, String> settings) {
+        return !settings.containsKey(KEY) && !settings.containsKey(PROFILE_KEY);
     }
 
     /** Returns whether a node with this configuration would use a lease of its own if it started now. */

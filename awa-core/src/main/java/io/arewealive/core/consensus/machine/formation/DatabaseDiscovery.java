@@ -99,8 +99,12 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     public void applySettings(Map<String, String> clusterSettings) {
+        change(timeout, setup.timeout().apply(clusterSettings));
+    }
+
+    private void change(DiscoveryTimeout which, Duration wanted) {
         Duration before = timeout();
-        timeout.set(setup.timeout().apply(clusterSettings), context.nanos());
+        which.set(wanted, context.nanos());
         if (!timeout().equals(before)) {
             context.discovery().readSoon(); // instances without the settings learn the timeout from the table
         }
@@ -117,14 +121,6 @@ public final class DatabaseDiscovery implements MachinePart {
 
     private static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? other : one;
-    }
-
-    private void followLease() {
-        Duration before = timeout();
-        leaseTimeout.set(context.discovery().requiredTimeout(), context.nanos());
-        if (!timeout().equals(before)) {
-            context.discovery().readSoon();
-        }
     }
 
     /** Returns whether a message is ignored: while this node writes the first state of a new epoch, or if its sender uses another database. */
@@ -175,7 +171,7 @@ public final class DatabaseDiscovery implements MachinePart {
 
     public void tick() {
         logFailure();
-        followLease();
+        change(leaseTimeout, context.discovery().requiredTimeout());
         if (context.raft().quorum()) {
             view.clusterActive(context.nanos());
         }
