@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -141,10 +140,10 @@ class FirstStartIT {
 
             settle("by name and by what others dial", 3);
             assertEquals(1, clusterIds().size());
-            // A node that connects to both others first is never dialled itself.
+            // The first node may dial both others, but these two reach each other only through a forwarder.
             assertTrue(
-                    Stream.of(toFirst, toSecond, toThird).anyMatch(each -> each.forwarded.get() > 0),
-                    "nothing went through a forwarder");
+                    toSecond.forwarded.get() + toThird.forwarded.get() > 0,
+                    () -> "nothing went through their forwarders; through that of the first: " + toFirst.forwarded);
         }
     }
 
