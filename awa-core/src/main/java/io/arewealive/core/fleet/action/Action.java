@@ -100,7 +100,7 @@ public record Action(
         return progress.attempt() < MAX_ATTEMPTS_AFTER_NODE_FAILURE ? with(progress.again(why, now)) : failed(why, now);
     }
 
-    /** Returns a copy whose attempts count anew. Its last failure, and a promote that has begun, remain recognizable. */
+    /** Returns a copy without previous attempts. Its last failure, and a promote that has begun, remain recognizable. */
     public Action retried(Instant now) {
         Optional<Assignment> last = mayHavePromoted() ? progress.assignment() : Optional.empty();
         return with(new ActionProgress(ActionState.WAITING, now, 1, last, progress.problem()));

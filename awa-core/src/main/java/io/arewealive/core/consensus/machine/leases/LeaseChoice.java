@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * states such a timeout, which all nodes honour. Called from the node's loop only.
  */
 public final class LeaseChoice {
-    /** With a higher limit, a process that uses it up waits for less than half of each period of the scheduler. */
+    /** The highest limit, in cores, that selects the long lease before any delay has been observed. */
     private static final double MAX_SMALL_LIMIT = 1.0;
 
     /**

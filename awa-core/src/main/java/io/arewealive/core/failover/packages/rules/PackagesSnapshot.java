@@ -190,7 +190,10 @@ public record PackagesSnapshot(
                 && view.report().filter(last -> last.node().equals(self())).isEmpty();
     }
 
-    /** A node that has stopped all its packages to close no longer probes. If a command begins a new round meanwhile, the other nodes start nothing until it has left. */
+    /**
+     * A node that has stopped all its packages to close no longer probes. If a command begins a new round meanwhile, the other nodes start nothing
+     * until it has left.
+     */
     private boolean isOwnProbeAwaited() {
         return definitions.keySet().stream()
                 .map(this::view)
