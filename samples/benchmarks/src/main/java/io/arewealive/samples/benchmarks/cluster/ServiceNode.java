@@ -7,7 +7,6 @@ import io.arewealive.samples.benchmarks.workload.CommandLoop;
 import io.arewealive.samples.benchmarks.workload.JobRuns;
 import io.arewealive.samples.benchmarks.workload.LockLoad;
 import io.arewealive.samples.benchmarks.workload.Postgres;
-import io.arewealive.samples.benchmarks.workload.WatchedTask;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.CpuLimit;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import io.arewealive.samples.benchmarks.report.Rounds;
-import io.arewealive.samples.benchmarks.workload.WatchedTask.Episode;
+import io.arewealive.samples.benchmarks.cluster.WatchedTask.Episode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

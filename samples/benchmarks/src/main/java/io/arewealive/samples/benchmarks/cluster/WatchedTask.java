@@ -1,4 +1,4 @@
-package io.arewealive.samples.benchmarks.workload;
+package io.arewealive.samples.benchmarks.cluster;
 
 import io.arewealive.failover.Leadership;
 import java.time.Duration;
