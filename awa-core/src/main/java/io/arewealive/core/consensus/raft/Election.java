@@ -3,22 +3,26 @@ package io.arewealive.core.consensus.raft;
 import io.arewealive.node.NodeId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Leader election on this node.
  *
  * <ol>
  *   <li>A voter starts a pre-vote when it has heard no leader for a random time between {@code electionMin} and {@code electionMax}, or a random
- *       {@code jitter} after its failure detector has lost the leader. It asks all voters whether they would vote for it, which changes no node's
- *       term (Raft thesis 9.6).
- *   <li>A voter agrees if it has lost the leader too and the candidate's log is at least as up to date as its own.
+ *       {@code jitter} after its failure detector has lost the leader. If the leader's process has ended, the voter with the smallest id starts
+ *       at once. It asks all voters whether they would vote for it, which changes no node's term (Raft thesis 9.6).
+ *   <li>A voter agrees if it has lost the leader too and the candidate's log is at least as up to date as its own. If it loses the leader just
+ *       after it has refused, it answers again.
  *   <li>A voter that agrees postpones its own pre-vote. If pre-votes cross, the node with the longer log or the smaller id continues. Otherwise
  *       both would vote for themselves, and the term would have no leader.
  *   <li>With a majority, the candidate enters the next term and requests votes. It counts its own vote once that is on disk; the others reply
  *       only when theirs is.
- *   <li>Rounds without a result follow at increasing intervals, up to the election timeout.
+ *   <li>Rounds without a result follow at increasing intervals, up to the election timeout. Without a database in the quorum, late
+ *       votes count until the candidate has entered another term.
  * </ol>
  *
  * <p>A node votes even if it does not know itself as a voter: the change that makes it one may not have reached it yet.
@@ -29,9 +33,19 @@ final class Election {
 
     private final Replica replica;
     private final Set<NodeId> granted = new HashSet<>();
+
+    /** The votes of this node's campaign in the current term, if only pre-votes have followed it; otherwise empty. */
+    private final Set<NodeId> earlierVotes = new HashSet<>();
+
+    /** The pre-votes of voters that this node has refused since it last heard its leader. */
+    private final Map<NodeId, RaftMessage.PreVote> refused = new TreeMap<>();
+
     private long deadline;
     /** Whether the failure detector has set the deadline. Messages from the leader do not extend it then. */
     private boolean accelerated;
+    /** Whether this node has agreed to a pre-vote since it last heard a leader. */
+    private boolean hasRival;
+
     /** The number of rounds since a leader was last heard. */
     private int rounds;
 
@@ -94,6 +108,8 @@ final class Election {
     void leaderContacted(NodeId leader) {
         replica.leaderContacted(leader);
         rounds = 0;
+        hasRival = false;
+        refused.clear();
         if (!accelerated) {
             restart();
         }
@@ -104,8 +120,21 @@ final class Election {
         if (lost && replica.role == RaftRole.FOLLOWER) {
             accelerated = true;
             deadline = Math.min(deadline, replica.now + replica.timingNanos.jitter(replica.random));
+            var unanswered = new TreeMap<>(refused);
+            refused.clear();
+            unanswered.forEach(this::preVote);
         } else if (!lost && accelerated) {
             restart();
+        }
+    }
+
+    /** Handles the end of the suspected leader's process. It will not be found again, so only rivals are a reason to wait. */
+    void leaderEnded() {
+        boolean isFirst = replica.membership()
+                .allVoters()
+                .allMatch(voter -> replica.suspects.contains(voter) || voter.compareTo(replica.self) >= 0);
+        if (accelerated && isFirst && !hasRival) {
+            startNextRound();
         }
     }
 
@@ -122,12 +151,11 @@ final class Election {
     }
 
     /**
-     * Returns whether this node's vote for itself is not on disk yet. Vote requests are not sent before that, so another round would only waste a
+     * Returns whether this node has not counted its vote for itself yet. Vote requests are not sent before that, so another round would only waste a
      * term.
      */
     private boolean isWriting() {
-        return replica.role == RaftRole.CANDIDATE
-                && (!replica.journal.isHardStateDurable() || replica.database.isWriting());
+        return replica.role == RaftRole.CANDIDATE && (!granted.contains(replica.self) || replica.database.isWriting());
     }
 
     /** Starts the next round as soon as possible. */
@@ -175,11 +203,14 @@ final class Election {
         replica.out.send(from, new RaftMessage.PreVoteReply(replica.term(), message.attempt(), grant));
         if (grant) {
             giveWay(from, message);
+        } else if (replica.hasLiveLeader() && replica.membership().isVoter(from)) {
+            refused.put(from, message);
         }
     }
 
     /** Leaves the next term to a rival. This affects one round only, because the rival may be unable to reach a majority. */
     private void giveWay(NodeId rival, RaftMessage.PreVote message) {
+        hasRival = true;
         deadline = Math.max(deadline, replica.now + replica.timingNanos.jitterMax());
         boolean isSameLog =
                 message.lastIndex() == replica.log.lastIndex() && message.lastTerm() == replica.log.lastTerm();
@@ -215,6 +246,18 @@ final class Election {
     void voteReply(NodeId from, RaftMessage.VoteReply message) {
         if (replica.role == RaftRole.CANDIDATE && message.granted()) {
             granted.add(from);
+        } else if (replica.role == RaftRole.PRE_CANDIDATE && message.granted() && !earlierVotes.isEmpty()) {
+            earlierVotes.add(from);
+            resumeCampaign();
+        }
+    }
+
+    /** A pre-vote promises nothing, so a majority still wins the term. The database may have been asked for a later one. */
+    private void resumeCampaign() {
+        if (!replica.membership().usesDatabase() && Majority.of(replica.deciders(), earlierVotes::contains)) {
+            replica.role = RaftRole.CANDIDATE;
+            granted.clear();
+            granted.addAll(earlierVotes);
         }
     }
 
@@ -252,6 +295,12 @@ final class Election {
     }
 
     private void startPreVote() {
+        if (replica.role != RaftRole.PRE_CANDIDATE) {
+            earlierVotes.clear();
+        }
+        if (replica.role == RaftRole.CANDIDATE) {
+            earlierVotes.addAll(granted);
+        }
         startRound(RaftRole.PRE_CANDIDATE);
         replica.leader = Optional.empty();
         attempt++;

@@ -73,6 +73,9 @@ public sealed interface RaftInput {
     /** The failure detector has lost this node or found it again. */
     record Suspect(NodeId node, boolean lost) implements RaftInput {}
 
+    /** The process of a node that the failure detector has lost is known to have ended. */
+    record Ended(NodeId node) implements RaftInput {}
+
     /** The nodes that are reachable now, from which an observer may pull. */
     record Reachable(List<NodeId> nodes) implements RaftInput {
         /** Copies the list. */

@@ -176,6 +176,8 @@ public final class RaftMachine {
             replica.excludedVoter = Optional.empty();
         } else if (input instanceof RaftInput.Suspect suspect) {
             suspect(suspect);
+        } else if (input instanceof RaftInput.Ended ended) {
+            replica.leader.filter(ended.node()::equals).ifPresent(any -> election.leaderEnded());
         } else if (input instanceof RaftInput.Reachable reachable) {
             puller.reachable(reachable.nodes());
             election.reachable(reachable.nodes());

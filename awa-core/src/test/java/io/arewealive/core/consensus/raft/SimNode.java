@@ -186,6 +186,9 @@ final class SimNode {
                 }
                 if (gone != lostNodes.contains(other.number)) {
                     enqueue(new RaftInput.Suspect(SimCluster.idOf(other.number), gone));
+                    if (!other.isUp()) {
+                        enqueue(new RaftInput.Ended(SimCluster.idOf(other.number)));
+                    }
                 }
             }
         }

@@ -306,6 +306,9 @@ public final class NodePresence implements MachinePart {
         } else {
             suspect(node);
         }
+        if (OfflineReason.of(transition.reason()) == OfflineReason.PROCESS_ENDED) {
+            context.outbox().toRaft(new RaftInput.Ended(node));
+        }
         onEvidence.run();
         context.changes().addRows(List.of(node));
         context.changes().hurry();
