@@ -96,12 +96,31 @@ class SlowStopTest {
         standby.behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.HANG);
 
         move();
-        cluster.run(120);
+        cluster.run(200);
+        assertEquals(
+                Optional.of("it may also run on n3: its node is online, but has not reported whether it runs there"),
+                cluster.shown().problem());
         standby.stopsOtherPackage = false;
         cluster.run(200);
 
         assertEquals(cluster.hosts.subList(1, 2), cluster.running());
         assertEquals(List.of(), cluster.checks.fences);
+    }
+
+    @Test
+    void a_closing_standby_whose_status_recovers_releases_the_command() {
+        start(SimCluster.Fence.AGENT, 0);
+        SimHost standby = cluster.hosts.get(2);
+        closeSlowly(standby);
+        standby.behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.HANG);
+        move();
+        cluster.run(200);
+
+        standby.behaviors.clear();
+        cluster.run(120);
+
+        assertEquals(cluster.hosts.subList(1, 2), cluster.running());
+        assertEquals(List.of(), cluster.criticalProblems());
     }
 
     private void closeSlowly(SimHost host) {

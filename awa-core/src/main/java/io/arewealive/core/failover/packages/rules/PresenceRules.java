@@ -152,7 +152,10 @@ final class PresenceRules {
                 || !stored.defect().equals(defect)
                 || !stored.host().facts().equals(facts(step))
                 || (step.view().definition().scripted() && probes.round() != PackageView.NO_ROUND);
-        return isNeeded && !probes.isCalling()
+        boolean isUnanswered = stored.state() == State.UNANSWERED
+                && step.view().round() != PackageView.NO_ROUND
+                && probes.round() != step.view().round();
+        return isNeeded && !isUnanswered && !probes.isCalling()
                 ? new Presence(
                                 step.self().with(facts(step)),
                                 State.STOPPED,

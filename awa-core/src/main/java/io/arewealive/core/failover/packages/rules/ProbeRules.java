@@ -85,7 +85,11 @@ final class ProbeRules {
                         .isPresent();
         // A closing node may stay for another package, and the others wait for its probes. None must delay the record
         // of its stop.
-        boolean awaitsRecord = step.local().isClosing() && step.view().mayRunHere();
+        boolean awaitsRecord = step.local().isClosing()
+                && step.view()
+                        .own()
+                        .filter(own -> own.mayRun() && own.state() != Presence.State.UNANSWERED)
+                        .isPresent();
         return isFormerRunOver && !awaitsRecord && (pause.isZero() || step.hasElapsed(returnedNanos, pause));
     }
 
