@@ -22,6 +22,12 @@ record BootWarnings(String unit, List<String> properties, Set<String> agents) {
         } else if (isGenerated() && !starters.isEmpty()) {
             warnings.add("it starts at boot with " + String.join(", ", starters)
                     + ", and then runs twice; on each host, " + remedy());
+        } else if (properties.contains("UnitFileState=static")) {
+            starters.stream()
+                    .filter(starter -> starter.endsWith(".target"))
+                    .findFirst()
+                    .ifPresent(target -> warnings.add("it starts with " + target
+                            + ", and then runs twice; on each host, remove that dependency"));
         }
         values("Trigger=")
                 .map(line -> List.of(line.split(" ", 2)))

@@ -18,6 +18,8 @@ class BootWarningsTest {
             srv.mount          | UnitFileState=generated;StartedBy=local-fs.target          | noauto
             srv.mount          | UnitFileState=generated;StartedBy=app.service              | ''
             srv.mount          | UnitFileState=generated                                    | ''
+            web                | UnitFileState=static;StartedBy=multi-user.target           | multi-user.target
+            web                | UnitFileState=static;StartedBy=other.service               | ''
             web                | UnitFileState=static;Trigger=web.socket sockets.target     | web.socket starts at boot
             web                | UnitFileState=static;Trigger=web.socket suite.target       | ''
             """)
