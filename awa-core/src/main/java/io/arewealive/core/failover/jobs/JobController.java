@@ -169,7 +169,7 @@ public final class JobController {
         try {
             store.accept(command, then);
         } catch (RuntimeException | Error e) {
-            then.accept(new Outcome.Unknown(CommandId.madeAt(0), e.toString()));
+            then.accept(unknown(e));
             threads.failed("a write of a job", e);
         }
     }
@@ -205,10 +205,13 @@ public final class JobController {
         try {
             writes.add(write, mayShare, threads.nowNanos());
         } catch (RuntimeException | Error e) { // its record cannot be encoded
-            rulesThread.execute(
-                    () -> rules.written(write.number(), new Outcome.Unknown(CommandId.madeAt(0), e.toString())));
+            rulesThread.execute(() -> rules.written(write.number(), unknown(e)));
             throw e;
         }
+    }
+
+    private static Outcome unknown(Throwable cause) {
+        return new Outcome.Unknown(CommandId.madeAt(0), cause.toString());
     }
 
     private void warnOnceOfManyRuns() {
