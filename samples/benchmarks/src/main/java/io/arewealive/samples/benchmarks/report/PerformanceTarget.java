@@ -1,5 +1,6 @@
 package io.arewealive.samples.benchmarks.report;
 
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -15,10 +16,10 @@ sealed interface PerformanceTarget {
     String description();
 
     /** No value may exceed this number. */
-    record Count(int maximum) implements PerformanceTarget {
+    record Count(double maximum) implements PerformanceTarget {
         @Override
         public Optional<Double> limit(BenchmarkResult result, RunResults run) {
-            return Optional.of((double) maximum);
+            return Optional.of(maximum);
         }
 
         @Override
@@ -28,7 +29,7 @@ sealed interface PerformanceTarget {
 
         @Override
         public String description() {
-            return "at most " + maximum;
+            return "at most " + BigDecimal.valueOf(maximum).stripTrailingZeros().toPlainString();
         }
     }
 
