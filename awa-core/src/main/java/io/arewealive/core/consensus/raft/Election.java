@@ -139,7 +139,7 @@ final class Election {
     }
 
     void tick() {
-        if (replica.now < deadline()) {
+        if (replica.now < deadline() || isRoundWon()) {
             return;
         }
         if (isWriting()) {
@@ -148,6 +148,13 @@ final class Election {
         } else {
             startPreVote();
         }
+    }
+
+    /** Returns whether replies of this step have completed the round. They may have waited for a busy loop until its end. */
+    private boolean isRoundWon() {
+        return (replica.role == RaftRole.PRE_CANDIDATE || replica.role == RaftRole.CANDIDATE)
+                && replica.deciders().hasQuorum(granted::contains)
+                && hasMajority();
     }
 
     /**

@@ -87,6 +87,17 @@ class ElectionDelayTest {
     }
 
     @Test
+    void replyThatHasWaitedForTheLoopCountsBeforeTheEndOfItsRound() {
+        var node = new OneMachine(0, voter(0, 1, 2));
+        node.timeOut();
+        node.advance(node.machine().deadlineNanos() - node.now());
+
+        node.step(new RaftInput.Received(id(1), AGREED), new RaftInput.Tick());
+
+        assertEquals(RaftRole.CANDIDATE, node.view().role());
+    }
+
+    @Test
     void votesFromBeforeAndAfterTheEndOfTheRoundWinTheTerm() {
         OneMachine node = candidate(0, 1, 2, 3, 4, 5, 6);
         node.completeWrites();
