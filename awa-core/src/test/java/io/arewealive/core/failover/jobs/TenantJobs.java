@@ -88,7 +88,7 @@ final class TenantJobs {
                 rules.decide(snapshot(i), now.toEpochMilli() * 1_000_000, now)
                         .forEach(decision -> execute(rules, decision));
             }
-            if (now.getNano() == 0) {
+            if (now.toEpochMilli() % 1_000 == 0) {
                 alerts.observe(shown(), records.snapshot(), hasQuorum, now);
             }
         }
