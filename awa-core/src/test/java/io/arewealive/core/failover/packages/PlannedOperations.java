@@ -81,7 +81,7 @@ final class PlannedOperations {
 
     private void stopSlowly() {
         SimHost host = holder();
-        host.unitStopSeconds = 110 + random.nextInt(60);
+        host.unitStopSeconds = 110L + random.nextInt(60);
         if (random.nextBoolean()) {
             restart(host, 30);
         } else {
