@@ -1,11 +1,11 @@
 package io.arewealive.samples.benchmarks.failure;
 
 import io.arewealive.samples.benchmarks.cluster.ServiceCluster;
+import io.arewealive.samples.benchmarks.cluster.WatchedTask.Episode;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.CpuLimit;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import io.arewealive.samples.benchmarks.report.Rounds;
-import io.arewealive.samples.benchmarks.cluster.WatchedTask.Episode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
