@@ -153,8 +153,7 @@ final class Election {
     /** Returns whether replies of this step have completed the round. They may have waited for a busy loop until its end. */
     private boolean isRoundWon() {
         return (replica.role == RaftRole.PRE_CANDIDATE || replica.role == RaftRole.CANDIDATE)
-                && replica.deciders().hasQuorum(granted::contains)
-                && hasMajority();
+                && replica.deciders().hasQuorum(granted::contains);
     }
 
     /**
@@ -261,7 +260,7 @@ final class Election {
 
     /** A pre-vote promises nothing, so a majority still wins the term. The database may have been asked for a later one. */
     private void resumeCampaign() {
-        if (!replica.membership().usesDatabase() && Majority.of(replica.deciders(), earlierVotes::contains)) {
+        if (!replica.membership().usesDatabase() && replica.deciders().hasQuorum(earlierVotes::contains)) {
             replica.role = RaftRole.CANDIDATE;
             granted.clear();
             granted.addAll(earlierVotes);
