@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
+import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.base.wire.Deflate;
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
@@ -110,6 +113,19 @@ class SharedWritesTest {
         cluster.run(Duration.ofMillis(2_050));
 
         assertEquals(3, progressRecords() - before);
+    }
+
+    @Test
+    void recordsOfProgressTakeLittleSpaceInACompressedLog() {
+        batchesOfTheLeader(50);
+        var out = new WireWriter();
+        envelopes()
+                .filter(each -> each.command() instanceof Command.RecordProgress)
+                .forEach(each -> out.bytes(each.encode()));
+
+        long bytes = Deflate.append(Bytes.EMPTY, Bytes.EMPTY, out.toBytes()).length() / progressRecords();
+
+        assertTrue(bytes < 16, bytes + " bytes for each");
     }
 
     private long progressRecords() {

@@ -75,6 +75,7 @@ public final class CommandSubmissions implements MachinePart {
     private final DurableCopies durableCopies;
     private final CommandReplies replies;
     private final Set<CommandId> unresolved = BoundedMap.set(MAX_PENDING);
+    private Optional<CommandId> lastRoutineId = Optional.empty();
     private long lastNumber;
     private long lastToken;
     private int waitingCount;
@@ -104,9 +105,21 @@ public final class CommandSubmissions implements MachinePart {
 
     /** Submits a command that is abandoned when this node loses leadership. */
     public CommandId submitAsLeader(String author, Command command) {
-        var envelope = new Envelope(newCommandId(), context.wallMillis(), author, command);
+        return submitAsLeader(newCommandId(), author, command);
+    }
+
+    private CommandId submitAsLeader(CommandId id, String author, Command command) {
+        var envelope = new Envelope(id, context.wallMillis(), author, command);
         submit(envelope, new CommandClient.Own(), OWN_TIMEOUT_NANOS, true);
-        return envelope.id();
+        return id;
+    }
+
+    /** The same for a command that is repeated all the time. Such commands have consecutive ids, because random ones cannot be compressed. */
+    public CommandId submitRoutineAsLeader(String author, Command command) {
+        UUID last = lastRoutineId.orElseGet(this::newCommandId).value();
+        lastRoutineId =
+                Optional.of(new CommandId(new UUID(last.getMostSignificantBits(), last.getLeastSignificantBits() + 1)));
+        return submitAsLeader(lastRoutineId.get(), author, command);
     }
 
     /** Creates an id for a command of this node. Only this node repeats such a command, so the id contains no log position. */

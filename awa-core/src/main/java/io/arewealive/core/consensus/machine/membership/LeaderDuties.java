@@ -293,8 +293,8 @@ public final class LeaderDuties implements MachinePart {
         if (reported.applied() > context.state().progress(voter).applied()
                 && !pendingCommands.containsKey(voter)
                 && !pendingStarts.containsKey(voter)) {
-            pendingCommands.put(
-                    voter, submit(new Command.RecordProgress(voter, reported.incarnation(), reported.applied())));
+            var record = new Command.RecordProgress(voter, reported.incarnation(), reported.applied());
+            pendingCommands.put(voter, submissions.submitRoutineAsLeader(AUTHOR, record));
         }
     }
 
