@@ -1,5 +1,6 @@
 package io.arewealive.core.base.values;
 
+import io.arewealive.core.consensus.raft.Entry;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
@@ -26,12 +26,12 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
 
     private static final int MAX_CHUNK = 64;
 
-    /** Consecutive entries. No chunk is empty, and none is modified. */
-    private final List<List<Entry<String, V>>> chunks;
+    /** No chunk is empty. */
+    private final List<MapChunk<V>> chunks;
 
     private final int size;
 
-    private PersistentMap(List<List<Entry<String, V>>> chunks, int size) {
+    private PersistentMap(List<MapChunk<V>> chunks, int size) {
         this.chunks = chunks;
         this.size = size;
     }
@@ -50,7 +50,7 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
         if (keys.isEmpty()) {
             return this;
         }
-        List<List<Entry<String, V>>> copy = new ArrayList<>(chunks);
+        List<MapChunk<V>> copy = new ArrayList<>(chunks);
         int count = size;
         for (String key : keys) {
             count += change(copy, key, values.apply(key));
@@ -59,28 +59,22 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
     }
 
     /** Replaces the chunk of a key, and returns by how many entries it has grown. */
-    private static <V> int change(List<List<Entry<String, V>>> chunks, String key, Optional<V> value) {
+    private static <V> int change(List<MapChunk<V>> chunks, String key, Optional<V> value) {
         if (chunks.isEmpty()) {
-            chunks.add(new ArrayList<>());
+            chunks.add(MapChunk.empty());
         }
         int number = chunkOf(chunks, key);
-        List<Entry<String, V>> chunk = new ArrayList<>(chunks.get(number));
-        int index = ceiling(chunk, key);
-        if (index < chunk.size() && chunk.get(index).getKey().equals(key)) {
-            chunk.remove(index);
-        }
-        if (value.isPresent()) {
-            chunk.add(index, Map.entry(key, value.get()));
-        }
-        int growth = chunk.size() - chunks.set(number, chunk).size();
-        if (chunk.isEmpty()) {
+        MapChunk<V> before = chunks.get(number);
+        MapChunk<V> chunk = value.isPresent() ? before.with(key, value.get()) : before.without(key);
+        if (chunk.size() == 0) {
             chunks.remove(number);
         } else if (chunk.size() > MAX_CHUNK) {
-            List<Entry<String, V>> half = chunk.subList(MAX_CHUNK / 2, chunk.size());
-            chunks.add(number + 1, new ArrayList<>(half));
-            half.clear();
+            chunks.set(number, chunk.slice(0, MAX_CHUNK / 2));
+            chunks.add(number + 1, chunk.slice(MAX_CHUNK / 2, chunk.size()));
+        } else {
+            chunks.set(number, chunk);
         }
-        return growth;
+        return chunk.size() - before.size();
     }
 
     /** Returns the keys that only one of the maps has, or that have another object as their value, in ascending order. */
@@ -92,7 +86,8 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
         while (this != other && (own.hasNext() || others.hasNext())) {
             if (!own.hasNext() || !others.hasNext()) {
                 keys.add((own.hasNext() ? own : others).next().getKey());
-            } else if (own.chunk() == others.chunk()) {
+            } else if (own.chunk().hasKeysOf(others.chunk())) {
+                own.chunk().addDifferences(others.chunk(), keys);
                 own.skipChunk();
                 others.skipChunk();
             } else {
@@ -113,11 +108,7 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
         if (size == 0 || !(key instanceof String text)) {
             return null;
         }
-        List<Entry<String, V>> chunk = chunks.get(chunkOf(chunks, text));
-        int index = ceiling(chunk, text);
-        return index < chunk.size() && chunk.get(index).getKey().equals(text)
-                ? chunk.get(index).getValue()
-                : null;
+        return chunks.get(chunkOf(chunks, text)).get(text);
     }
 
     @Override
@@ -126,12 +117,12 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
     }
 
     /** Returns the number of the chunk to which a key belongs. */
-    private static <V> int chunkOf(List<List<Entry<String, V>>> chunks, String key) {
+    private static <V> int chunkOf(List<MapChunk<V>> chunks, String key) {
         int low = 0;
         int high = chunks.size() - 1;
         while (low < high) {
             int middle = (low + high + 1) >>> 1;
-            if (chunks.get(middle).get(0).getKey().compareTo(key) <= 0) {
+            if (chunks.get(middle).key(0).compareTo(key) <= 0) {
                 low = middle;
             } else {
                 high = middle - 1;
@@ -140,33 +131,18 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
         return low;
     }
 
-    /** Returns the number of entries with smaller keys. */
-    private static <V> int ceiling(List<Entry<String, V>> chunk, String key) {
-        int low = 0;
-        int high = chunk.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (chunk.get(middle).getKey().compareTo(key) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
-    }
-
     @Override
     public PersistentMap<V> subMap(String from, String to) {
-        List<List<Entry<String, V>>> part = new ArrayList<>();
+        List<MapChunk<V>> part = new ArrayList<>();
         int count = 0;
         int first = chunkOf(chunks, from);
         int last = size == 0 ? -1 : chunkOf(chunks, to);
         for (int number = first; number <= last; number++) {
-            List<Entry<String, V>> chunk = chunks.get(number);
-            int begin = number == first ? ceiling(chunk, from) : 0;
-            int end = number == last ? ceiling(chunk, to) : chunk.size();
+            MapChunk<V> chunk = chunks.get(number);
+            int begin = number == first ? chunk.ceiling(from) : 0;
+            int end = number == last ? chunk.ceiling(to) : chunk.size();
             if (begin < end) {
-                part.add(end - begin == chunk.size() ? chunk : new ArrayList<>(chunk.subList(begin, end)));
+                part.add(chunk.slice(begin, end));
                 count += end - begin;
             }
         }
@@ -200,8 +176,8 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
         if (size == 0) {
             throw new NoSuchElementException();
         }
-        List<Entry<String, V>> last = chunks.get(chunks.size() - 1);
-        return last.get(last.size() - 1).getKey();
+        MapChunk<V> last = chunks.get(chunks.size() - 1);
+        return last.key(last.size() - 1);
     }
 
     @Override
@@ -226,20 +202,20 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
 
     private static final class Cursor<V> implements Iterator<Entry<String, V>> {
 
-        private final List<List<Entry<String, V>>> chunks;
+        private final List<MapChunk<V>> chunks;
         private int number;
         private int index;
 
-        Cursor(List<List<Entry<String, V>>> chunks) {
+        Cursor(List<MapChunk<V>> chunks) {
             this.chunks = chunks;
         }
 
-        List<Entry<String, V>> chunk() {
+        MapChunk<V> chunk() {
             return chunks.get(number);
         }
 
         String key() {
-            return chunk().get(index).getKey();
+            return chunk().key(index);
         }
 
         void skipChunk() {
@@ -257,8 +233,8 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            List<Entry<String, V>> chunk = chunk();
-            Entry<String, V> entry = chunk.get(index++);
+            MapChunk<V> chunk = chunk();
+            Entry<String, V> entry = chunk.entry(index++);
             if (index == chunk.size()) {
                 skipChunk();
             }
