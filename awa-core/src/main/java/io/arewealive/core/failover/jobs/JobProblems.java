@@ -1,8 +1,9 @@
 package io.arewealive.core.failover.jobs;
 
 import io.arewealive.core.failover.jobs.rules.JobHealth;
+import io.arewealive.core.failover.jobs.rules.ScheduledRun;
+import io.arewealive.core.records.RawRecords;
 import io.arewealive.core.records.RecordSnapshot;
-import io.arewealive.core.records.RecordType;
 import io.arewealive.core.records.StoredRecord;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The problems of scheduled jobs, with their remedies. */
 public final class JobProblems {
@@ -36,9 +36,24 @@ public final class JobProblems {
                 problems.add(unresolved(job, failure));
             }
         }
-        addUnusable(problems, wording, records, JobRecords.JOBS, StoredRecord::problem);
-        addUnusable(problems, wording, records, JobRecords.RUNS, StoredRecord::problem);
-        addUnusable(problems, wording, records, JobRecords.RUN_LEASES, StoredRecord::problemOfLeased);
+        records.all(JobRecords.JOBS)
+                .forEach((job, stored) ->
+                        addUnusable(problems, wording, JobRecords.JOBS.key(job), job, stored.problem()));
+        // The entries have parsed these records already, and each run changes one.
+        RawRecords<ScheduledRun> runs = records.raw(JobRecords.RUNS);
+        JobEntries.of(records).forEach((job, entry) -> {
+            if (!entry.get().isReadable()) {
+                addUnusable(
+                        problems,
+                        wording,
+                        JobRecords.RUNS.key(job),
+                        job,
+                        runs.read(job).flatMap(StoredRecord::problem));
+            }
+        });
+        records.all(JobRecords.RUN_LEASES)
+                .forEach((job, stored) ->
+                        addUnusable(problems, wording, JobRecords.RUN_LEASES.key(job), job, stored.problemOfLeased()));
         return problems;
     }
 
@@ -131,19 +146,12 @@ public final class JobProblems {
     }
 
     private static void addUnusable(
-            List<Problem> problems,
-            Wording wording,
-            RecordSnapshot records,
-            RecordType<?> type,
-            Function<StoredRecord<?>, Optional<String>> check) {
-        records.all(type)
-                .forEach((job, stored) -> check.apply(stored)
-                        .ifPresent(why -> problems.add(new Problem(
-                                ProblemCode.RECORD_UNREADABLE,
-                                Severity.WARNING,
-                                SubjectKind.JOB.of(job),
-                                "no run starts: " + why,
-                                "delete the record, and a new one is created: "
-                                        + wording.name(Remedies.deleteRecord(type.key(job)))))));
+            List<Problem> problems, Wording wording, String key, String job, Optional<String> cause) {
+        cause.ifPresent(why -> problems.add(new Problem(
+                ProblemCode.RECORD_UNREADABLE,
+                Severity.WARNING,
+                SubjectKind.JOB.of(job),
+                "no run starts: " + why,
+                "delete the record, and a new one is created: " + wording.name(Remedies.deleteRecord(key)))));
     }
 }

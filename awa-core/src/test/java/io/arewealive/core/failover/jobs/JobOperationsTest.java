@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Turnover;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.core.failover.jobs.rules.JobSnapshot;
@@ -20,6 +21,8 @@ import io.arewealive.failover.JobOperation;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduleStatus.RunState;
+import io.arewealive.kv.KvValue;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators see of a job, and what they can do. */
 @Tag("C19")
@@ -247,6 +251,20 @@ class JobOperationsTest {
     void formatsAreThoseOfReleasedVersions() {
         StoredTexts.assertUnchanged("scheduled-run", JobRecords.RUNS);
         StoredTexts.assertUnchanged("job", JobRecords.JOBS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"awa/job/report", "awa/schedule/report", "awa/schedule-lease/report"})
+    void unreadableRecordIsOneProblemThatNamesItsKey(String key) {
+        cluster.apply(new Command.Write(new KvWrite.Set(key, KvValue.of("{"), 0)))
+                .orElseThrow();
+
+        assertEquals(
+                List.of(true),
+                problems().stream()
+                        .filter(each -> each.code() == ProblemCode.RECORD_UNREADABLE)
+                        .map(each -> each.message().contains(key))
+                        .toList());
     }
 
     private Problem problem() {
