@@ -186,6 +186,7 @@ final class SimWork {
 
     private void execute(JobDecision decision) {
         if (decision instanceof JobDecision.Begin run) {
+            jobWrites.begun(run.name(), now());
             runTokens.put(run.name(), run.token());
             world.work.runs(process.host, run, options.isRerunIfLost());
             begin(run.name(), run.token(), 0);

@@ -74,7 +74,10 @@ public final class JobController {
         this.writes = new JobWrites(this::submit, (outcome, number) -> rules.written(number, outcome));
         this.runs = new JobThreads(
                 threads,
-                (name, thrown) -> rulesThread.execute(() -> rules.ended(name, thrown, clusterTime.get())),
+                (name, thrown) -> rulesThread.execute(() -> {
+                    writes.ended(name);
+                    rules.ended(name, thrown, clusterTime.get());
+                }),
                 name -> rulesThread.execute(() -> rules.declined(name, clusterTime.get())));
     }
 
@@ -178,6 +181,7 @@ public final class JobController {
         if (decision instanceof JobDecision.Write write) {
             add(write, mayShare);
         } else if (decision instanceof JobDecision.Begin begin) {
+            writes.begun(begin.name(), threads.nowNanos());
             runs.begin(begin.name(), begin);
             warnOnceOfManyRuns();
         } else if (decision instanceof JobDecision.Interrupt interrupt) {

@@ -5,18 +5,23 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
  * Submits the writes of jobs. Claims and ends of runs share commands, which is possible because the rules read their results in the records. While
- * such a command is pending, further ones wait briefly for each other. Has no clock. Not thread-safe.
+ * such a command is pending, further ones wait briefly for each other. They also wait for the ends of runs that have just begun, because short
+ * runs would otherwise split into two groups that wait for each other's commands. Has no clock. Not thread-safe.
  */
 public final class JobWrites {
     /** A slow or lost command delays the next one by no more than this. */
     private static final long MAX_WAIT_NANOS = Duration.ofMillis(50).toNanos();
+
+    private static final long SHORT_RUN_NANOS = Duration.ofMillis(10).toNanos();
 
     private static final int MAX_BYTES = 128 * 1024;
 
@@ -28,6 +33,11 @@ public final class JobWrites {
     private int waitingBytes;
     private long dueNanos;
     private int pending;
+
+    /** The jobs whose runs have just begun, and until when their ends are awaited. */
+    private final Set<String> awaited = new HashSet<>();
+
+    private long awaitedUntilNanos;
 
     /**
      * @param store submits a command, and reports its outcome exactly once, on the thread of this object
@@ -57,16 +67,38 @@ public final class JobWrites {
         }
     }
 
+    /** Reports that a run has begun. */
+    public void begun(String job, long nowNanos) {
+        forgetLongRuns(nowNanos);
+        awaitedUntilNanos = awaited.isEmpty() ? nowNanos + SHORT_RUN_NANOS : awaitedUntilNanos;
+        awaited.add(job);
+    }
+
+    /** Reports that a run has ended, so that its place is free for a further claim. */
+    public void ended(String job) {
+        awaited.remove(job);
+    }
+
+    private void forgetLongRuns(long nowNanos) {
+        if (!awaited.isEmpty() && nowNanos - awaitedUntilNanos >= 0) {
+            awaited.clear();
+        }
+    }
+
     /** Submits the kept writes, unless they should wait. Call it after each evaluation of the rules. */
     public void flush(long nowNanos) {
-        if (!waiting.isEmpty() && (pending == 0 || nowNanos - dueNanos >= 0)) {
+        forgetLongRuns(nowNanos);
+        if (!waiting.isEmpty() && ((pending == 0 && awaited.isEmpty()) || nowNanos - dueNanos >= 0)) {
             submitWaiting();
         }
     }
 
     /** Returns when {@link #flush} must be called, even if no outcome arrives. */
     public long deadlineNanos() {
-        return waiting.isEmpty() ? Long.MAX_VALUE : dueNanos;
+        if (waiting.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        return awaited.isEmpty() ? dueNanos : Math.min(dueNanos, awaitedUntilNanos);
     }
 
     private void submitWaiting() {

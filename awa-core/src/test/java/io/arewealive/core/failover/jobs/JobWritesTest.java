@@ -92,6 +92,33 @@ class JobWritesTest {
     }
 
     @Test
+    void claimsThatFollowShortRunsShareOneCommand() {
+        writes.begun("first", 0);
+        writes.begun("second", 0);
+        writes.ended("first");
+        claim(2, true, 1);
+        assertEquals(List.of(), sizes());
+
+        writes.ended("second");
+        claim(1, true, 2);
+
+        assertEquals(List.of(3), sizes());
+    }
+
+    @Test
+    void longRunsDelayOtherWritesOnlyBrieflyEvenIfFurtherOnesBegin() {
+        writes.begun("first", 0);
+        writes.begun("second", 8 * MILLI);
+        claim(1, true, 9);
+        assertEquals(List.of(), sizes());
+        assertEquals(10 * MILLI, writes.deadlineNanos());
+
+        writes.flush(10 * MILLI);
+
+        assertEquals(List.of(1), sizes());
+    }
+
+    @Test
     void fullCommandDoesNotWait() {
         claim(130, true, 0);
 
