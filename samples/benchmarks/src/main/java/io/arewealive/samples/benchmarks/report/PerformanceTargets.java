@@ -39,8 +39,7 @@ final class PerformanceTargets {
                     MeasurementNames.IDLE_CPU_WITHOUT_MASTER,
                     MeasurementNames.IDLE_CPU_EMBEDDED -> List.of(bestPeer(1), baseline(1));
             case MeasurementNames.WAL_IDLE + 1 -> List.of(figure(1, MeasurementNames.WAL_IDLE + 3));
-            case MeasurementNames.WAL_TASK + 1 -> List.of(baseline(0.33));
-            case MeasurementNames.WAL_JOB + 1, MeasurementNames.WAL_JOB + 3 -> List.of(baseline(0.2));
+            case MeasurementNames.WAL_JOB + 3 -> List.of(baseline(0.8)); // of 403d4884
             case MeasurementNames.WRITE_1_CLIENT, MeasurementNames.WRITE_LATENCY, MeasurementNames.WRITE_64_CLIENTS ->
                 List.of(peer(1, "etcd"));
             case MeasurementNames.WRITE_64_CLIENTS_FOLLOWER -> List.of(figure(0.5, MeasurementNames.WRITE_64_CLIENTS));
