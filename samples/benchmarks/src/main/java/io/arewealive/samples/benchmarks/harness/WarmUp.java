@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Repeats a load until the JIT compilers have become quiet. Several JVMs on few cores need minutes for that, and some products longer than others. */
 public final class WarmUp {
     private static final Duration MIN = Duration.ofSeconds(20);
-    private static final Duration MAX = Duration.ofSeconds(150);
+    private static final Duration MAX = Duration.ofMinutes(7);
     private static final double QUIET_CORES = 0.2;
 
     private WarmUp() {}
