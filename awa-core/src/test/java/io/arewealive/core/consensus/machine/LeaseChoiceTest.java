@@ -16,6 +16,7 @@ import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When node 1 of two uses the long lease. */
 class LeaseChoiceTest {
@@ -74,6 +75,31 @@ class LeaseChoiceTest {
         assertEquals(isLong ? LONG : SHORT, host.snapshot().longLease());
         assertEquals(isLong, hasLongTimeoutInItsRow());
         assertEquals(SHORT, cluster.host(2).snapshot().longLease());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void workBeginsWithTheLongLeaseUnlessTheDatabaseFails(boolean isReached) {
+        start(OptionalDouble.empty());
+        database.start(3);
+        cluster.kill(3);
+        SimHost host = cluster.host(3);
+        host.leaseChoice = LeaseChoice.Setup.of(settings -> true, OptionalDouble.of(1));
+        cluster.boot(host);
+        cluster.runUntil(LIMIT, "the row", () -> database.rows.containsKey(InstanceEntry.keyOf(LocalCluster.id(3))));
+        cluster.runUntil(
+                LIMIT, "a contact", () -> host.snapshot().status().leader().isPresent());
+        database.disconnect(3);
+        cluster.run(Duration.ofSeconds(1));
+        assertEquals(false, host.snapshot().joined());
+
+        if (isReached) {
+            database.cutOff.clear();
+        }
+        cluster.runUntil(
+                Duration.ofSeconds(3), "the join", () -> host.snapshot().joined());
+
+        assertEquals(isReached ? LONG : SHORT, host.snapshot().longLease());
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -24,6 +25,9 @@ import java.util.function.Predicate;
 public final class LeaseChoice {
     /** The highest limit, in cores, that selects the long lease before any delay has been observed. */
     private static final double MAX_SMALL_LIMIT = 1.0;
+
+    /** A database that does not answer delays the work of a node by no more than this. */
+    private static final long MAX_FIRST_CHOICE_NANOS = Duration.ofSeconds(3).toNanos();
 
     /**
      * What the choice depends on.
@@ -56,7 +60,8 @@ public final class LeaseChoice {
     private final MachineContext context;
     private final LoopDelays delays = new LoopDelays();
     private Setup setup = Setup.NEVER;
-    private boolean knowsSettings;
+    private OptionalLong knowsSettingsSince = OptionalLong.empty();
+    private boolean hasChosen;
     private Optional<Long> overloadedNanos = Optional.empty();
     private Optional<Cause> inForce = Optional.empty();
 
@@ -74,14 +79,23 @@ public final class LeaseChoice {
         if (context.clock().uptimeNanos() >= setup.startup().toNanos() && delays.add(lateNanos, context.nanos())) {
             overloadedNanos = Optional.of(context.nanos());
         }
-        knowsSettings = knowsSettings || (context.isSynced() && context.isInTable());
+        if (knowsSettingsSince.isEmpty() && context.isSynced() && context.isInTable()) {
+            knowsSettingsSince = OptionalLong.of(context.nanos());
+        }
         Optional<Cause> wanted = findCause()
-                .filter(any -> knowsSettings
+                .filter(any -> knowsSettingsSince.isPresent()
                         && setup.isAllowed()
                                 .test(context.state().replicatedSettings().values()));
         Duration timeout = wanted.isPresent() ? InstanceEntry.timeoutFor(setup.longLease()) : Duration.ZERO;
         context.discovery().requireTimeout(timeout);
         Optional<Cause> next = wanted.filter(any -> context.discovery().hasPublished(timeout));
+        if (!hasChosen && knowsSettingsSince.isPresent()) {
+            hasChosen =
+                    next.equals(wanted) || context.nanos() - knowsSettingsSince.getAsLong() >= MAX_FIRST_CHOICE_NANOS;
+            if (hasChosen) {
+                context.changes().changedNow();
+            }
+        }
         if (!next.equals(inForce)) {
             inForce = next;
             context.changes().changedNow();
@@ -97,6 +111,11 @@ public final class LeaseChoice {
         return overloadedNanos
                 .filter(nanos -> context.nanos() - nanos < setup.calm().toNanos())
                 .map(any -> Cause.LATE_LOOP);
+    }
+
+    /** Returns whether work may begin. A first claim with the short lease could expire before the long one applies. */
+    public boolean hasChosen() {
+        return hasChosen;
     }
 
     /** Returns the long lease while it applies. */

@@ -48,7 +48,7 @@ public final class SnapshotPublisher implements MachinePart {
     }
 
     private NodeSnapshot snapshot(ClusterStatus status, NodeSnapshot.LogSummary log) {
-        boolean joined = context.isSynced() && context.isInTable();
+        boolean joined = context.isSynced() && context.isInTable() && leaseChoice.hasChosen();
         return new NodeSnapshot(
                 status,
                 context.state().table().view(),
