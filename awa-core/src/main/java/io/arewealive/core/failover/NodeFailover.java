@@ -314,6 +314,15 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
                         : Successors.withJobs(node, leaderships.leadershipStates()));
     }
 
+    private void shortenLeases() {
+        elections
+                .leftBehind()
+                .forEach(lease -> UnfinishedWork.shorten(LeadershipController.holderKey(lease.name()), lease, context));
+        schedules
+                .leftBehind()
+                .forEach(lease -> UnfinishedWork.shorten(JobRecords.leaseKey(lease.name()), lease, context));
+    }
+
     private boolean isDone() {
         return closing && locks.isDone() && elections.isDone() && schedules.isDone();
     }
@@ -367,6 +376,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
                 LOG.info(
                         "node={} could not withdraw from all leaderships in time; its leases expire by themselves",
                         threads.node());
+                submit(this::shortenLeases);
                 thread.interrupt();
             }
             new UnfinishedWork(leaderships.unfinished(), jobs.unfinished(), locks.unfinished())

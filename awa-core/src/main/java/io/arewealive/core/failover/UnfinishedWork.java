@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.lease.rules.ShorterLease;
 import io.arewealive.event.EventType;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.Severity;
@@ -27,6 +28,17 @@ record UnfinishedWork(List<String> leaderships, List<String> jobs, List<String> 
 
     /** An event needs a write. This condition always holds, because no leadership has that name. */
     private static final KvWrite NO_CHANGE = new KvWrite.RequireRevision(LeadershipController.holderKey("-"), 0);
+
+    /** Shortens a lease if the key is still bound to it. If that fails, the next node waits longer. */
+    static void shorten(String key, ShorterLease lease, ControllerContext context) {
+        context.records()
+                .snapshot()
+                .entry(key)
+                .filter(entry -> entry.lease() == lease.token())
+                .map(entry -> new Command.ChangeLease(
+                        key, entry.revision(), lease.timeToLive().toMillis()))
+                .ifPresent(change -> context.store().submit(change, WRITE_TIMEOUT, outcome -> {}));
+    }
 
     /** Logs a warning for each, and publishes one event if there is a quorum. */
     void report(String node, ControllerContext context) throws InterruptedException {

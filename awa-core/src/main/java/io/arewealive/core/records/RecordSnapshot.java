@@ -116,6 +116,11 @@ public final class RecordSnapshot {
         return entry == null ? 0 : entry.lease();
     }
 
+    /** Returns the stored form of a record, by its key. */
+    public Optional<KvEntry> entry(String key) {
+        return Optional.ofNullable(entries.get(key));
+    }
+
     /** Returns whether there is a record of this type. */
     public boolean hasAny(RecordType<?> type) {
         return !entries.withPrefix(type.prefix()).isEmpty();

@@ -71,6 +71,11 @@ public final class JobRecords {
         return List.of(JOBS.prefix(), RUNS.prefix(), RUN_LEASES.prefix());
     }
 
+    /** Returns the key that is bound to the lease of a run. */
+    public static String leaseKey(String job) {
+        return RUN_LEASES.key(job);
+    }
+
     /** Returns whether the cluster knows any job. */
     public static boolean existIn(RecordSnapshot records) {
         return records.hasAny(JOBS) || records.hasAny(RUNS);

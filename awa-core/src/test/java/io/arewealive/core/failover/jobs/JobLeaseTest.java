@@ -78,6 +78,22 @@ class JobLeaseTest {
                 0.001);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1,,4800", "3600,,", "1,10,"})
+    void runThatIsLeftBehindLosesOnlyWhatTheLongLeaseHasAdded(int interval, Integer option, Long millis) {
+        cluster.a.rules.setTiming(new LeaseTiming(Duration.ofSeconds(2)).lengthenedTo(Duration.ofSeconds(10)));
+        register(
+                interval,
+                option == null ? JobOptions.DEFAULT : JobOptions.DEFAULT.withLease(Duration.ofSeconds(option)));
+        cluster.run(200);
+
+        assertEquals(
+                millis == null ? List.of() : List.of(millis),
+                cluster.a.rules.leftBehind().stream()
+                        .map(lease -> lease.timeToLive().toMillis())
+                        .toList());
+    }
+
     @Test
     void claimFromBeforeRecoveryBeginsNoRun() {
         register(3_600, JobOptions.DEFAULT);

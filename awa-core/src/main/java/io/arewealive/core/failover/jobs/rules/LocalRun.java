@@ -1,6 +1,8 @@
 package io.arewealive.core.failover.jobs.rules;
 
+import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.failover.lease.rules.RenewedLease;
+import io.arewealive.core.failover.lease.rules.ShorterLease;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.Attempt;
@@ -55,6 +57,15 @@ final class LocalRun {
     /** Returns whether the lease was lost before the run could begin. */
     boolean isVoid() {
         return isLost && !hasBegun();
+    }
+
+    /** Returns the lease with the time that it would have on a node with this timing, if that is shorter and the run continues. */
+    Optional<ShorterLease> leftBehind(LeaseTiming node) {
+        Duration time =
+                RunTiming.of(options, job.definition.times(), run.due(), node).timeToLive();
+        return !hasEnded() && time.compareTo(timing.timeToLive()) < 0
+                ? Optional.of(new ShorterLease(job.name, token, time))
+                : Optional.empty();
     }
 
     void lose() {

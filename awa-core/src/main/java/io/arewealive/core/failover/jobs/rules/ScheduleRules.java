@@ -3,6 +3,7 @@ package io.arewealive.core.failover.jobs.rules;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.failover.lease.rules.RenewedLease;
+import io.arewealive.core.failover.lease.rules.ShorterLease;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.DueTimes;
@@ -225,6 +226,13 @@ public final class ScheduleRules {
     /** Returns whether all jobs are removed, nothing runs on this node, and the end of every run has been recorded. */
     public boolean isDone() {
         return jobs.isEmpty();
+    }
+
+    /** Returns the leases of the runs that have not ended, if the long lease of the node has lengthened them. */
+    public List<ShorterLease> leftBehind() {
+        return jobs.values().stream()
+                .flatMap(job -> job.localRun.flatMap(run -> run.leftBehind(leadershipTiming.fixed())).stream())
+                .toList();
     }
 
     /** Returns when a run that is being interrupted was last renewed, if its lease has expired. */

@@ -116,6 +116,10 @@ final class HeldLeadership {
         return isFrozen() ? KvWrite.MAX_LEASE : timing.lease().plusNanos(claim.externalStopNanos());
     }
 
+    boolean hasLongLease() {
+        return !granted.timing().equals(granted.timing().fixed());
+    }
+
     boolean isFrozen() {
         return claim.freezes();
     }

@@ -9,6 +9,7 @@ import io.arewealive.core.failover.leadership.rules.HeldLeadership.Stage;
 import io.arewealive.core.failover.leadership.rules.OrphanedLeases.OrphanedLease;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.failover.lease.rules.RenewedLease;
+import io.arewealive.core.failover.lease.rules.ShorterLease;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -584,6 +585,14 @@ public final class LeadershipRules {
                                 && leadership.lease().isHeld(nowNanos))
                 .map(leadership ->
                         new KeptLease(leadership.token(), leadership.lease().untilNanos()));
+    }
+
+    /** Returns the long leases whose tasks have not stopped. Those with hooks are left out, because another process may rely on them. */
+    public List<ShorterLease> leftBehind() {
+        return leaderships.values().stream()
+                .filter(each -> each.stage() == Stage.STOPPING && each.hasLongLease() && !each.candidate.hasHadHooks())
+                .map(each -> new ShorterLease(each.name, each.token(), each.duration(timing.fixed())))
+                .toList();
     }
 
     /** Returns whether this node neither holds nor competes for any leadership. */

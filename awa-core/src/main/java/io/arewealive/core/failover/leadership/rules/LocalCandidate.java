@@ -13,6 +13,7 @@ final class LocalCandidate {
     private String group = "";
     private boolean hasWork;
     private List<String> hooks = List.of();
+    private boolean hasHadHooks;
     private boolean freezes;
     private boolean hasFixedLease;
     private Supplier<String> stopProofDigest = () -> "";
@@ -46,6 +47,7 @@ final class LocalCandidate {
 
     void setHooks(List<String> names) {
         hooks = names;
+        hasHadHooks |= !names.isEmpty();
     }
 
     void setFreezing(boolean next) {
@@ -93,6 +95,10 @@ final class LocalCandidate {
     /** Returns whether a task or a hook on this node needs the leadership. */
     boolean hasWork() {
         return hasWork;
+    }
+
+    boolean hasHadHooks() {
+        return hasHadHooks;
     }
 
     List<String> hooks() {

@@ -12,6 +12,7 @@ import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.LeadershipCommands;
 import io.arewealive.core.failover.leadership.LeadershipStates;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
+import io.arewealive.core.failover.lease.rules.ShorterLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.simulation.StoreCommands;
 import io.arewealive.kv.KvWrite;
@@ -241,6 +242,21 @@ class TenureTest {
         rules.stopped(TASK, 1, nanos);
 
         assertEquals("6 Release, 15 Release", until(16));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, false, true", "1, false, false", "5, true, false"})
+    void longLeaseOfATaskThatHasNotStoppedIsShortenedUnlessAHookMayRelyOnIt(
+            int factor, boolean hasHook, boolean isShortened) {
+        rules.setTiming(new LeaseTiming(LEASE).lengthenedTo(LEASE.multipliedBy(factor)));
+        rules.setHooks(TASK, hasHook ? List.of("remote") : List.of());
+        until(1);
+        assertEquals(List.of(), rules.leftBehind(), "the task still relies on it");
+
+        rules.withdraw(TASK);
+        until(2);
+
+        assertEquals(isShortened ? List.of(new ShorterLease(TASK, 1, LEASE)) : List.of(), rules.leftBehind());
     }
 
     @Test
