@@ -9,6 +9,7 @@ import io.arewealive.samples.benchmarks.failure.CpuContentionBenchmark;
 import io.arewealive.samples.benchmarks.failure.EqualLeasesBenchmark;
 import io.arewealive.samples.benchmarks.failure.FailureDetectionBenchmark;
 import io.arewealive.samples.benchmarks.failure.LeaderFailoverBenchmark;
+import io.arewealive.samples.benchmarks.failure.LongLeaseBenchmark;
 import io.arewealive.samples.benchmarks.failure.NetworkPartitionBenchmark;
 import io.arewealive.samples.benchmarks.failure.ProcessPauseBenchmark;
 import io.arewealive.samples.benchmarks.footprint.IdleFootprintBenchmark;
@@ -142,6 +143,7 @@ public final class Benchmarks {
             case LEASES -> new EqualLeasesBenchmark(context)::measure;
             case THROTTLED -> new BusyServiceBenchmark(context)::measureThrottled;
             case STARVED -> new BusyServiceBenchmark(context)::measureUnlimited;
+            case QUOTA -> new LongLeaseBenchmark(context)::measure;
             case SERVICES -> new ServiceMonitoringBenchmark(context)::measure;
             case CHECKS -> new ClusterCheckBenchmark(context)::measure;
             case BUSY -> new CpuContentionBenchmark(context)::measure;

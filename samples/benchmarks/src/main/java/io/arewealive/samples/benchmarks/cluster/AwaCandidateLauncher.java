@@ -1,6 +1,7 @@
 package io.arewealive.samples.benchmarks.cluster;
 
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.CpuLimit;
 import io.arewealive.samples.benchmarks.harness.LoopbackPorts;
 import io.arewealive.samples.benchmarks.harness.NetworkNamespaces;
 import io.arewealive.samples.benchmarks.harness.RecordedProcess;
@@ -37,6 +38,15 @@ public final class AwaCandidateLauncher implements LeaderCandidates.Launcher {
     public static AwaCandidateLauncher withLease(BenchmarkContext context, int seconds) throws IOException {
         var launcher = onLoopback(context, "default");
         launcher.lease = Optional.of(seconds + "s");
+        return launcher;
+    }
+
+    /** Returns a launcher on loopback that starts each candidate within its CPU limit. */
+    public static AwaCandidateLauncher limited(BenchmarkContext context, List<CpuLimit> limits) throws IOException {
+        var launcher = new AwaCandidateLauncher(context, "default");
+        for (CpuLimit limit : limits) {
+            launcher.add(limit.commandPrefix(), "127.0.0.1");
+        }
         return launcher;
     }
 

@@ -82,11 +82,19 @@ public final class ServiceNode {
             case "lead" -> lead(Integer.parseInt(words[1]));
             case "watch" -> task.start(awa.failover().leadership("watched"));
             case "spin" -> task.spin(Integer.parseInt(words[1]), Duration.parse(words[2]));
+            case "set" -> set(words[1], words[2]);
             case "entries" -> Long.toString(awa.log().status().commit());
             case "running" -> Integer.toString(runningTasks.get());
             case "threads" -> Integer.toString(threadCount() - threadsWithoutAwa - runningTasks.get());
             default -> KeyValueNode.execute(awa, words);
         };
+    }
+
+    private String set(String key, String value) {
+        awa.settings()
+                .set(awa.settings().newCommandId(), key, value, Duration.ofSeconds(10))
+                .orElseThrow();
+        return "";
     }
 
     private String schedule(int jobs, Duration period) {

@@ -7,7 +7,9 @@ import java.time.Duration;
 public final class WarmUp {
     private static final Duration MIN = Duration.ofSeconds(20);
     private static final Duration MAX = Duration.ofMinutes(7);
-    private static final double QUIET_CORES = 0.2;
+
+    /** The compilers work during the bursts of a load, so even a small average delays those. */
+    private static final double QUIET_CORES = 0.05;
 
     private WarmUp() {}
 

@@ -53,6 +53,8 @@ public enum BenchmarkType {
     THROTTLED,
     /** The same without a limit. */
     STARVED,
+    /** The CPU limits that need the long lease, and takeovers with it. */
+    QUOTA,
     /** One server that monitors a thousand services. */
     SERVICES,
     /** A check that runs on many nodes. */
@@ -101,7 +103,7 @@ public enum BenchmarkType {
 
     /** Returns whether the benchmark is repeated for a baseline. The others repeat such a comparison, or need this source tree. */
     public boolean isComparedWithBaseline() {
-        return !EnumSet.of(LEASES, TASKS, SPRING, SIMULATED, JMH, SNMP).contains(this);
+        return !EnumSet.of(LEASES, QUOTA, TASKS, SPRING, SIMULATED, JMH, SNMP).contains(this);
     }
 
     public String optionValue() {

@@ -61,6 +61,8 @@ public final class MeasurementNames {
     public static final String FALSE_TAKEOVERS = "takeovers while throttled";
     public static final String THROTTLED = "throttled: ";
     public static final String THROTTLED_WITH_DATABASE = "throttled, with a database: ";
+    public static final String SHORT_LEASE_LOSSES = "lost leases of 2 s with a CPU limit of ";
+    public static final String LONG_LEASE = "CPU limit of one core: ";
     public static final String UNLIMITED = "eight busy threads, no limit: ";
     public static final String LOST_LEASES = "lost leases";
     public static final String TASK_PAUSE = "longest pause of the task";
