@@ -102,6 +102,10 @@ public final class SimDatabase extends SimStorage {
 
     void request(SimHost host, Effect.QueryDiscovery query) {
         requests++;
+        query.changes().stream()
+                .flatMap(change -> change.next().stream())
+                .filter(row -> isChecked && row.key().equals(InstanceEntry.keyOf(LocalCluster.id(host.number()))))
+                .forEach(row -> host.snapshot().longLease().ifPresent(lease -> checkTimeout(row, lease)));
         DiscoveryAnswer failure = new DiscoveryAnswer.Failed("connection refused");
         Function<DiscoveryAnswer, Input> input = answer -> new Input.DiscoveryAnswered(query.request(), answer);
         call(cluster, host, !query.changes().isEmpty(), () -> execute(query.changes()), failure, input);
@@ -202,6 +206,12 @@ public final class SimDatabase extends SimStorage {
             }
             copy.replaceBy(head.log().snapshot().index(), download.result().entries());
         }
+    }
+
+    /** Otherwise the others could continue without this node while its work relies on that lease. */
+    private static void checkTimeout(DiscoveryRow row, Duration lease) {
+        long millis = Long.parseLong(row.content().split(" ", -1)[3]);
+        assertTrue(millis >= 3 * lease.toMillis(), "a row has too short a timeout for the long lease of its node");
     }
 
     private DiscoveryAnswer execute(List<RowChange> changes) {
