@@ -13,10 +13,13 @@ import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -24,8 +27,8 @@ import java.util.function.Consumer;
 final class LeaseLedger {
     private final Simulation simulation;
 
-    /** The longest time that was requested together with each record. */
-    private final Map<KvValue, Long> requestedNanos = new HashMap<>();
+    /** The times that were requested together with each record. Repeated claims of a run have the same record. */
+    private final Map<KvValue, Set<Long>> requestedNanos = new HashMap<>();
 
     private final Map<Long, Lease> leases = new HashMap<>();
     private final Map<String, List<Lease>> leasesByKey = new HashMap<>();
@@ -82,7 +85,9 @@ final class LeaseLedger {
         long nanos = grant.get().timeToLive().toNanos();
         for (KvWrite write : writes) {
             if (write instanceof KvWrite.Put put) {
-                requestedNanos.merge(put.value(), nanos, Math::max);
+                requestedNanos
+                        .computeIfAbsent(put.value(), first -> new HashSet<>())
+                        .add(nanos);
             }
         }
         return outcome -> {
@@ -124,10 +129,7 @@ final class LeaseLedger {
         }
         if (change.value().filter(requestedNanos::containsKey).isPresent()
                 && (lease == null || !simulation.areTokensUnique())) {
-            lease = new Lease(
-                    epoch,
-                    SimLocks.tokenOf(change),
-                    requestedNanos.get(change.value().get()));
+            lease = new Lease(epoch, SimLocks.tokenOf(change), grantedNanos(host, change));
             leases.put(change.lease(), lease);
             current.put(change.lease(), lease);
             leasesByKey
@@ -143,6 +145,18 @@ final class LeaseLedger {
                 checkExpiry(lease);
             }
         }
+    }
+
+    /** Returns the time of a new lease if it is one of those requested, and otherwise the longest of them. */
+    private long grantedNanos(SimHost host, KvChange change) {
+        Set<Long> requested = requestedNanos.get(change.value().orElseThrow());
+        return host.snapshot().keys().view().leases(Integer.MAX_VALUE).stream()
+                .filter(stored -> stored.lease() == change.lease())
+                .map(stored -> stored.timeToLive().toNanos())
+                .flatMap(
+                        nanos -> requested.stream().filter(each -> each / Simulation.MILLI == nanos / Simulation.MILLI))
+                .findAny()
+                .orElseGet(() -> Collections.max(requested));
     }
 
     /** A holder that shortens its lease gives up what was promised before. */
