@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -23,6 +24,9 @@ public final class JobWrites {
 
     private static final long SHORT_RUN_NANOS = Duration.ofMillis(10).toNanos();
 
+    /** For how long nothing is shared after a refusal. The log may know of a node with an earlier version that this one has never heard. */
+    private static final long REFUSAL_NANOS = Duration.ofMinutes(1).toNanos();
+
     private static final int MAX_BYTES = 128 * 1024;
 
     private record Waiting(long number, Command command) {}
@@ -33,6 +37,7 @@ public final class JobWrites {
     private int waitingBytes;
     private long dueNanos;
     private int pending;
+    private OptionalLong refusedNanos = OptionalLong.empty();
 
     /** The jobs whose runs have just begun, and until when their ends are awaited. */
     private final Set<String> awaited = new HashSet<>();
@@ -51,11 +56,14 @@ public final class JobWrites {
     /**
      * Submits a write, or keeps it for {@link #flush}.
      *
-     * @param mayShare whether all nodes can read shared commands
+     * @param mayShare whether all nodes can read shared commands, as far as the status tells
      */
     public void add(JobDecision.Write write, boolean mayShare, long nowNanos) {
         Command command = JobCommands.of(write);
-        if (!mayShare || !(write instanceof JobDecision.ClaimRun || write instanceof JobDecision.EndRun)) {
+        boolean wasRefused = refusedNanos.isPresent() && nowNanos - refusedNanos.getAsLong() < REFUSAL_NANOS;
+        if (!mayShare
+                || wasRefused
+                || !(write instanceof JobDecision.ClaimRun || write instanceof JobDecision.EndRun)) {
             store.accept(command, outcome -> written.accept(outcome, write.number()));
             return;
         }
@@ -63,7 +71,7 @@ public final class JobWrites {
         waiting.add(new Waiting(write.number(), command));
         waitingBytes += command.bytes();
         if (waiting.size() == Command.WriteEach.MAX_WRITES || waitingBytes >= MAX_BYTES) {
-            submitWaiting();
+            submitWaiting(nowNanos);
         }
     }
 
@@ -89,7 +97,7 @@ public final class JobWrites {
     public void flush(long nowNanos) {
         forgetLongRuns(nowNanos);
         if (!waiting.isEmpty() && ((pending == 0 && awaited.isEmpty()) || nowNanos - dueNanos >= 0)) {
-            submitWaiting();
+            submitWaiting(nowNanos);
         }
     }
 
@@ -101,13 +109,16 @@ public final class JobWrites {
         return awaited.isEmpty() ? dueNanos : Math.min(dueNanos, awaitedUntilNanos);
     }
 
-    private void submitWaiting() {
+    private void submitWaiting(long nowNanos) {
         List<Waiting> taken = List.copyOf(waiting);
         waiting.clear();
         waitingBytes = 0;
         pending++;
         store.accept(together(taken), outcome -> {
             pending--;
+            if (taken.size() > 1 && outcome instanceof Outcome.Refused) {
+                refusedNanos = OptionalLong.of(nowNanos);
+            }
             taken.forEach(each -> written.accept(outcome, each.number()));
         });
     }

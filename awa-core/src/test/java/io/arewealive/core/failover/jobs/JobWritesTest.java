@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.failover.JobOptions;
@@ -130,6 +131,17 @@ class JobWritesTest {
         claim(3, false, 0);
 
         assertEquals(List.of(1, 1, 1), sizes());
+    }
+
+    @Test
+    void nothingIsSharedForAMinuteAfterARefusal() {
+        claim(2, true, 0);
+        replies.get(0).accept(new Outcome.Refused(CommandId.madeAt(0), Refusal.INVALID, "an older version"));
+
+        claim(2, true, 59_999);
+        claim(3, true, 60_000);
+
+        assertEquals(List.of(2, 1, 1, 3), sizes());
     }
 
     @Test
